@@ -137,8 +137,6 @@ export type BoundWhy = z.infer<typeof boundWhySchema>;
 export type PropertyWhy = z.infer<typeof propertyWhySchema>;
 export type AdmittedIff = z.infer<typeof admittedIffSchema>;
 
-/** An operation that was left out of so many batches in a row is said to starve. */
-export const starvingAge = 3;
 
 /** Reads an admission's text. Throws a zod error that names the field. */
 export function decodeAdmission(text: string): Admission {

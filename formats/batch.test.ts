@@ -16,9 +16,9 @@ test("integers beyond 2^53 arrive whole, in any field order", () => {
   });
 });
 
-test("what is encoded can be decoded, in arrival order", () => {
+test("operations are decoded in arrival order", () => {
   const batch = ["10", "9", "2", "__proto__"].map((id) => ({ id, operation: "pay", input: {} }));
-  const decoded = decodeBatch(encodeBatch(batch));
+  const decoded = decodeBatch(JSON.stringify(batch));
   expect(decoded.ok && decoded.operations.map(({ id }) => id)).toEqual([
     "10",
     "9",

@@ -2,29 +2,23 @@ import * as z from "zod/mini";
 import { canonicalText } from "./canonical-json.ts";
 import { type ExactJson, isJsonArray, readExactItems } from "./exact-json.ts";
 import { inMessage } from "./message-text.ts";
-import "./zod-words.ts";
+import { escapeToken } from "./json-pointer.ts";
 
-/** One operation as it travels. What `input` has to hold is the handler's business. */
-export const batchOperationSchema = z.strictObject({
-  /** Unique in its batch. */
-  id: z.string().check(z.minLength(1)),
-  /** The name of a handler. */
-  operation: z.string().check(z.minLength(1)),
-  /** Integers are decimal strings; JSON integers are read too. */
-  input: z.json(),
-});
 
-/** Operations in the order they arrived. */
-export const batchSchema = z.array(batchOperationSchema);
 
-export type Batch = z.infer<typeof batchSchema>;
 
-/** An operation read without loss. */
+/** One operation of a batch, read without loss. */
 export type BatchOperation = {
+  /** Unique in its batch. */
   readonly id: string;
+  /** The name of a handler. */
   readonly operation: string;
+  /** Must fit the handler's input type. Integers are decimal strings or JSON numbers. */
   readonly input: ExactJson;
 };
+
+/** An operation starves once this many batches in a row have left it out. */
+export const starvingAge = 3;
 
 export type BatchProblem = {
   /** `json` when the text is no JSON at all. */
@@ -40,10 +34,6 @@ export type DecodedBatch =
   | { readonly ok: true; readonly operations: readonly BatchOperation[] }
   | { readonly ok: false; readonly problem: BatchProblem };
 
-/** The batch's one text. */
-export function encodeBatch(batch: Batch): string {
-  return canonicalText(batchSchema.parse(batch));
-}
 
 /** Reads a batch's text; the first problem refuses the whole. */
 export function decodeBatch(text: string): DecodedBatch {
@@ -153,11 +143,8 @@ function nameOf(value: ExactJson): string {
   return "a number";
 }
 
-/** One step of an RFC 6901 pointer. */
-function escapeToken(key: string): string {
-  return key.replaceAll("~", "~0").replaceAll("/", "~1");
-}
 
 function problem(code: BatchProblem["code"], pointer: string, message: string): BatchProblem {
   return { code, pointer, position: undefined, message };
 }
+

@@ -1,3 +1,5 @@
+import { escapeToken } from "./json-pointer.ts";
+
 /** Where two JSON values part, as an RFC 6901 pointer, with what stands there on each side. */
 export type JsonDifference = {
   readonly pointer: string;
@@ -61,6 +63,3 @@ function compact(value: unknown): string | undefined {
   return value === undefined ? undefined : JSON.stringify(value);
 }
 
-function escapeToken(key: string): string {
-  return key.replaceAll("~", "~0").replaceAll("/", "~1");
-}

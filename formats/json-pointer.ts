@@ -13,3 +13,9 @@ export function valueAt(document: unknown, pointer: string): unknown {
   }
   return value;
 }
+
+/** Escapes a key for use as one step of a pointer. */
+export function escapeToken(key: string): string {
+  return key.replaceAll("~", "~0").replaceAll("/", "~1");
+}
+

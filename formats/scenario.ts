@@ -1,3 +1,4 @@
+import { escapeToken } from "./json-pointer.ts";
 import * as z from "zod/mini";
 import { type BatchOperation, decodeOperations } from "./batch.ts";
 import { type ExactJson, readExactJson } from "./exact-json.ts";
@@ -52,7 +53,7 @@ export function decodeScenario(text: string): DecodedScenario {
   if (!(json instanceof Map)) return refuse("", "expected an object with operations");
   for (const key of json.keys()) {
     if (!fields.includes(key)) {
-      const pointer = `/${key.replaceAll("~", "~0").replaceAll("/", "~1")}`;
+      const pointer = `/${escapeToken(key)}`;
       return refuse(pointer, `a scenario has ${fields.join(", ")}, but no ${JSON.stringify(key)}`);
     }
   }

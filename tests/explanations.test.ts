@@ -14,7 +14,7 @@ import { independence, verdictTable } from "../site/views/verdict-table.ts";
 import { admit } from "../solver/admission/admit.ts";
 import { caseBatch, caseSources } from "../solver/admission/cases/bosatsu-case.ts";
 import { readKnownAnswers } from "../solver/admission/cases/known-answers.ts";
-import { edited, type Files } from "../solver/admission/cases/mini-ledger.ts";
+import { edited, type Files } from "../solver/admission/cases/demo.testing.ts";
 import { admissionLines } from "../solver/admission/result/text.ts";
 import type { Source } from "../solver/bosatsu/tree/source.ts";
 

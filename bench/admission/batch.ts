@@ -35,10 +35,10 @@ export const batchPart: Part = {
   ),
   measure(rounds): Found {
     const problems = accountCounts.map((accounts) => ({
-      program: programWith(accounts),
+      loaded: programWith(accounts),
       batch: batchOf(operations, accounts),
     }));
-    const all = Array.from({ length: warmUps + rounds }, () => problems.map(costOfWhole));
+    const all = Array.from({ length: warmUps + rounds }, () => problems.map((each) => costOfWhole(each)));
     return {
       figures: Object.fromEntries(
         accountCounts.map((accounts, at) => [

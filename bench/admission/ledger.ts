@@ -1,3 +1,4 @@
+import { type Loaded, load, withOwn } from "../../solver/admission/judge.ts";
 import { readFileSync } from "node:fs";
 import type { Question } from "../../solver/admission/decide/question.ts";
 import { loadProgram, type Program } from "../../solver/admission/program/program.ts";
@@ -33,13 +34,11 @@ export function sourcesWith(
   ];
 }
 
-export function programWith(accounts: number, policy: Policy = "none"): Program {
-  const { packages, failed } = compile(sourcesWith(accounts, { policy }));
-  if (failed) throw new Error("the benchmark's ledger does not compile");
-  return loadProgram(
-    packages,
-    packages.filter(({ resolved }) => !resolved.path.startsWith("library/")),
-  );
+export function programWith(accounts: number, policy: Policy = "none"): Loaded {
+const sources = sourcesWith(accounts, { policy });
+const compilation = compile(sources);
+if (compilation.failed) throw new Error("the benchmark's ledger does not compile");
+return load(withOwn(compilation, sources));
 }
 
 /** Transfers between accounts, the same on every run. Numerical Recipes' generator. */

@@ -1,3 +1,4 @@
+import { costOfWhole } from "./whole.ts";
 import { spawnSync } from "node:child_process";
 import { closeSync, mkdtempSync, openSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -82,26 +83,12 @@ function costInProcess() {
 function run(): z.infer<typeof costSchema> {
   const folder = mkdtempSync(join(tmpdir(), "million-"));
   try {
-    const program = programWith(accounts);
-    const loaded = { program, ask: asking(program), texts: new Map<string, string>() };
-    const batch = batchOf(operations, accounts);
-    const judging = { searchBound: searchBoundDefault, replay: "witness" } as const;
-    const result = openSync(join(folder, "admission.json"), "w");
-    const decided: { question: Question; admitted: number }[] = [];
-    const thread = threadTime(() => {
-      const judged = judgeWith(loaded, batch, judging);
-      const file = { path: "batch.json", sha256: "0".repeat(64) };
-      const admission = resultInParts(judged, { sources: [], batch: file });
-      for (const piece of admissionText(admission)) writeFileSync(result, piece);
-      decided.push({ question: judged.question, admitted: admission.admitted.length });
-    });
-    closeSync(result);
-    const peak = process.resourceUsage().maxRSS * 1024;
-    const [done] = decided;
-    if (done === undefined) throw new Error("nothing was decided");
-    const loop = reference(done.question);
-    if (loop() !== done.admitted) throw new Error(`the reference does not admit ${done.admitted}`);
-    return { thread, reference: threadTime(loop), peak, text: Buffer.byteLength(batch) };
+    const problem = { loaded: programWith(accounts), batch: batchOf(operations, accounts) };
+const result = openSync(join(folder, "admission.json"), "w");
+const { value, reference } = costOfWhole(problem, (piece) => writeFileSync(result, piece));
+closeSync(result);
+const peak = process.resourceUsage().maxRSS * 1024;
+return { thread: value, reference, peak, text: Buffer.byteLength(problem.batch) };
   } finally {
     rmSync(folder, { recursive: true });
   }

@@ -52,9 +52,9 @@ export const searchPart: Part = {
 
 /** The whole search: which subsets are allowed and reached, the order, exact counts; and by hand. */
 function searching(size: number): readonly (() => void)[] {
-  const program = programWith(4, "parity");
+  const { program, ask } = programWith(4, "parity");
   const { requests } = readRequests(component(size), program);
-  const question = asking(program)(requests, size);
+  const question = ask(requests, size);
   const counting = ordersByHand(question, "a3");
   const expected = counting();
   return [

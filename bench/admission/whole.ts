@@ -1,3 +1,4 @@
+import { type Loaded, judgeWith } from "../../solver/admission/judge.ts";
 import { admissionText } from "@receipts/formats/admission-text.ts";
 import { decide } from "../../solver/admission/decide/decide.ts";
 import type { Question } from "../../solver/admission/decide/question.ts";
@@ -11,7 +12,7 @@ import type { Sample } from "../harness/part.ts";
 import { threadTime } from "../harness/timing.ts";
 import { reference } from "./ledger.ts";
 
-export type Problem = { readonly program: Program; readonly batch: string };
+export type Problem = { readonly loaded: Loaded; readonly batch: string };
 
 /** So often the reference runs in a turn: once is too short for the clock. */
 const referenceRepeats = 100;
@@ -20,22 +21,19 @@ const referenceRepeats = 100;
  * Takes a batch from its text to the result's, replayed in one order. Returns the milliseconds of this
  * thread, beside those of the greedy loop. Throws when that loop admits another number.
  */
-export function costOfWhole({ program, batch }: Problem): Sample {
-  const done: { question: Question; admitted: number; drift: unknown }[] = [];
-  const value = threadTime(() => {
-    const read = readRequests(batch, program);
-    const { requests } = read;
-    const question = asking(program)(requests, searchBoundDefault);
-    const decision = decide(question);
-    const places = new Map(question.keys.map(({ key }, place) => [key, place]));
-    const replayed = replay({ program, question, requests, places }, decision, "witness");
-    const judged = { ...read, question, decision, replay: replayed, texts: new Map() };
-    const batchFile = { path: "batch.json", sha256: "0".repeat(64) };
-    const admission = resultInParts(judged, { sources: [], batch: batchFile });
-    for (const piece of admissionText(admission)) Buffer.byteLength(piece);
-    done.push({ question, admitted: admission.admitted.length, drift: replayed.drift });
-  });
-  const [whole] = done;
+export function costOfWhole({ loaded, batch }: Problem, write: (piece: string) => unknown = Buffer.byteLength): Sample {
+const done: { question: Question; admitted: number; drift: unknown }[] = [];
+const value = threadTime(() => {
+// Evaluating the initial balances and their limits is part of the cost.
+const fresh = { ...loaded, ask: asking(loaded.program) };
+const judged = judgeWith(fresh, batch, { searchBound: searchBoundDefault, replay: "witness" });
+const batchFile = { path: "batch.json", sha256: "0".repeat(64) };
+const admission = resultInParts(judged, { sources: [], batch: batchFile });
+for (const piece of admissionText(admission)) write(piece);
+const { question, replay } = judged;
+done.push({ question, admitted: admission.admitted.length, drift: replay.drift });
+});
+const [whole] = done;
   if (whole === undefined || whole.drift !== undefined) throw new Error("the handlers drift");
   const greedy = reference(whole.question);
   const admitted = greedy();

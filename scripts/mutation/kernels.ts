@@ -78,7 +78,7 @@ export const kernels: readonly Kernel[] = [
       "solver/certificate/{certificate,claim,components,deferred,inconclusive,keys}.ts",
       "solver/certificate/{ledger,price,range,whole}.ts",
     ],
-    tests: ["solver/certificate/*.test.ts"],
+    tests: ["solver/certificate/*.test.ts", "solver/admission/admit.cases.test.ts"],
   },
   {
     name: "manifest",

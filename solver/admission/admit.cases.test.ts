@@ -1,3 +1,4 @@
+import { resultText } from "./cases/demo.testing.ts";
 import { readFileSync } from "node:fs";
 import type { Admission, AdmissionOperation } from "@receipts/formats/admission.ts";
 import { anyAdmissionSchema } from "@receipts/formats/admission.ts";
@@ -10,7 +11,7 @@ import { type Fault, FaultError } from "../program/fault.ts";
 import { caseBatch, caseSources } from "./cases/bosatsu-case.ts";
 import { type Answer, type KnownAnswer, readKnownAnswers } from "./cases/known-answers.ts";
 import { judge } from "./judge.ts";
-import { resultOf } from "./result/result.ts";
+import { certify } from "../certificate/certificate.ts";
 
 /** Every known answer once more, through a specification and handlers in Bosatsu. */
 
@@ -27,7 +28,7 @@ test("all cases are here, and their programs are clean", () => {
   expect(problems).toEqual([]);
 });
 
-function admissionOf(each: KnownAnswer, at: number): Admission | Fault {
+function resultOf(each: KnownAnswer, at: number): string | Fault {
   const paths = new Set(sources[at]?.map(({ path }) => path));
   const { packages, texts } = compilation;
   const own = packages.filter(({ resolved }) => paths.has(resolved.path));
@@ -37,7 +38,7 @@ function admissionOf(each: KnownAnswer, at: number): Admission | Fault {
     const judged = judge(compiled, caseBatch(each), {
       searchBound: each.problem.searchBound,
     });
-    return resultOf(judged, { sources: [], batch: { path: "batch.json", sha256: "0".repeat(64) } });
+    return resultText(judged);
   } catch (error) {
     if (error instanceof FaultError) return error.fault;
     throw error;
@@ -154,23 +155,25 @@ describe("known answers, through Bosatsu", () => {
   for (const [at, each] of known.entries()) {
     test(each.name, () => {
       const { expected } = each;
-      const found = admissionOf(each, at);
+      const result = resultOf(each, at);
       if ("error" in expected) {
         const field = { id: "id", op: "operation" }[expected.field] ?? `input/${expected.field}`;
-        expect(found).toHaveProperty("at", {
+        expect(result).toHaveProperty("at", {
           tag: "question",
           pointer: `/${expected.at}/${field}`,
         });
         return;
       }
-      if ("at" in found) throw new Error(found.message);
+      if (typeof result !== "string") throw new Error(result.message);
+const found: Admission = JSON.parse(result);
+expect(certify(result)).toMatchObject({ ok: true });
       expect(answerIn(found)).toEqual(expectedOf(expected));
       expect(found.replay).toMatchObject({
         status: expect.stringMatching("verified|not run"),
         drift: null,
       });
-      // The schema puts fields in their order, which who made the result has done already.
-      expect(encodeAdmission(found)).toBe(encodeWith(anyAdmissionSchema, found));
+      // The fields are already in the schema's order.
+      expect(result).toBe(encodeWith(anyAdmissionSchema, found));
       const { maximum, withSomeOrder } = expected.measured;
       if (found.price === null || maximum === undefined) return;
       expect(found.price.bestAnyOrder).toEqual({ size: maximum.size, proof: "table" });

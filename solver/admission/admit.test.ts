@@ -1,3 +1,4 @@
+import { domain, spec, handlers, miniLedger, demoFile, parityLedger as parity } from "./cases/demo.testing.ts";
 import { readFileSync } from "node:fs";
 import {
   type Admission,
@@ -8,16 +9,8 @@ import { replaySentence } from "@receipts/formats/admission-sentences.ts";
 import { encodeWith } from "@receipts/formats/encode-with.ts";
 import { describe, expect, test } from "vitest";
 import { certify } from "../certificate/certificate.ts";
-import { admitFiles, batchName, edited, type Files, withFile } from "./cases/mini-ledger.ts";
+import { admitFiles, batchName, edited, type Files, withFile } from "./cases/demo.testing.ts";
 
-const demo = new URL("../../content/demos/admission/", import.meta.url);
-const read = (name: string): [string, string] => [name, readFileSync(new URL(name, demo), "utf8")];
-const domain = "ledger.bosatsu";
-const spec = "ledger.spec.bosatsu";
-const handlers = "ledger_handlers.bosatsu";
-const miniLedger: Files = new Map([domain, spec, handlers, batchName].map(read));
-const [, paritySpec] = read("ledger_parity.spec.bosatsu");
-const parity = withFile(miniLedger, spec, paritySpec);
 
 const edit =
   (name: string, from: string, to: string) =>

@@ -8,7 +8,7 @@ import { type Fault, FaultError } from "../program/fault.ts";
 import { isUndecided } from "./decide/question.ts";
 import { type JudgeOptions, judge, withOwn } from "./judge.ts";
 import type { Program } from "./program/program.ts";
-import type { Judged } from "./result/items.ts";
+import type { Judged } from "./judge.ts";
 import { type AdmissionFiles, resultInParts } from "./result/result.ts";
 import type { Tables } from "./tables.ts";
 

@@ -1,3 +1,4 @@
+import { domain, spec, handlers, miniLedger as demo } from "./cases/demo.testing.ts";
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import {
@@ -7,22 +8,11 @@ import {
   type Files,
   withFile,
   withoutRule,
-} from "./cases/mini-ledger.ts";
+} from "./cases/demo.testing.ts";
 
 /** What keeps a batch from being decided at all: one message with its place, and no result. */
 
-const demo = new URL("../../content/demos/admission/", import.meta.url);
-const domain = "ledger.bosatsu";
-const spec = "ledger.spec.bosatsu";
-const handlers = "ledger_handlers.bosatsu";
-const miniLedger: Files = withoutRule(
-  new Map(
-    [domain, spec, handlers, batchName].map((name) => [
-      name,
-      readFileSync(new URL(name, demo), "utf8"),
-    ]),
-  ),
-);
+const miniLedger = withoutRule(demo);
 const operation = 'Operation("transfer", [Dec(source_of, amount_of), Inc(target_of, amount_of)])';
 
 /** The first two lines: the place and what is wrong. */

@@ -1,3 +1,5 @@
+import { load } from "./judge.ts";
+import { compiled, type Files, withFile, demoFile, domain, miniLedger, parityLedger, resultText } from "./cases/demo.testing.ts";
 import { readFileSync } from "node:fs";
 import type { Admission } from "@receipts/formats/admission.ts";
 import { encodeAdmission } from "@receipts/formats/admission-text.ts";
@@ -10,27 +12,17 @@ import { asking } from "./program/ask.ts";
 import { loadProgram } from "./program/program.ts";
 import { resultOf } from "./result/result.ts";
 
-const demo = new URL("../../content/demos/admission/", import.meta.url);
-const read = (path: string) => ({ path, text: readFileSync(new URL(path, demo), "utf8") });
 
 /** The demo with every balance and limit so many times as large. */
-function loaded(spec: string, factor = 1n): Loaded {
-  const ledger = read("ledger.bosatsu");
+function loaded(files: Files, factor = 1n): Loaded {
+  const ledger = demoFile(domain);
   const text = ledger.text.replaceAll(/\b(200|60|40|150)\b/g, (n) => String(BigInt(n) * factor));
-  const { packages, texts } = compile([
-    { path: ledger.path, text },
-    read(spec),
-    read("ledger_handlers.bosatsu"),
-  ]);
-  const own = packages.filter(({ resolved }) => !resolved.path.startsWith("library/"));
-  const program = loadProgram(packages, own);
-  return { program, ask: asking(program), texts };
+  return load(compiled(withFile(files, domain, text)));
 }
 
-const file = { path: "batch.json", sha256: "0".repeat(64) };
 
 function admitted(by: Loaded, batch: string): Admission {
-  return resultOf(judgeWith(by, batch, { searchBound: 8 }), { sources: [], batch: file });
+  return JSON.parse(resultText(judgeWith(by, batch, { searchBound: 8 })));
 }
 
 type Transfer = { readonly source: string; readonly target: string; readonly amount: bigint };
@@ -93,7 +85,7 @@ function written(
   return `[${operations.join(",\n")}]`;
 }
 
-const parity = loaded("ledger_parity.spec.bosatsu");
+const parity = loaded(parityLedger);
 
 test("law: the order of fields, the form of integers and odd ids change no byte", () => {
   assertLaw(
@@ -105,7 +97,7 @@ test("law: the order of fields, the form of integers and odd ids change no byte"
   );
 });
 
-const loadedAgain = loaded("ledger_parity.spec.bosatsu");
+const loadedAgain = loaded(parityLedger);
 
 test("law: ids are names and nothing else", () => {
   const plain = Array.from({ length: 8 }, (_, at) => `t${at}`);
@@ -123,10 +115,10 @@ test("law: ids are names and nothing else", () => {
   );
 });
 
-const small = loaded("ledger.spec.bosatsu");
+const small = loaded(miniLedger);
 /** A prime beyond 2^64: what is lost anywhere of a product with it shows. */
 const factor = 18446744073709551629n;
-const large = loaded("ledger.spec.bosatsu", factor);
+const large = loaded(miniLedger, factor);
 
 test("law: numbers beyond 2^53 are as exact as small ones", () => {
   const names = Array.from({ length: 8 }, (_, at) => `t${at}`);

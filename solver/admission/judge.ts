@@ -1,15 +1,14 @@
 import type { Compilation } from "../bosatsu/compile.ts";
 import type { MeterOptions } from "../bosatsu/evaluate/meter.ts";
 import type { Source } from "../bosatsu/tree/source.ts";
-import { decide, type Mode } from "./decide/decide.ts";
+import { type Decision, decide, type Mode } from "./decide/decide.ts";
 import type { Question } from "./decide/question.ts";
 import type { Ask, AskFrom, Start } from "./program/ask.ts";
 import { askingTouched } from "./program/ask-touched.ts";
 import { loadProgram, type Program } from "./program/program.ts";
-import { type BatchReader, type Queue, readRequests } from "./program/requests.ts";
+import { type BatchReader, type Queue, type ReadBatch, readRequests } from "./program/requests.ts";
 import type { ReplayOption } from "./replay/orders.ts";
-import { replay } from "./replay/replay.ts";
-import type { Judged } from "./result/items.ts";
+import { type Replay, replay } from "./replay/replay.ts";
 
 export type JudgeOptions = MeterOptions & {
   /** Components with more operations than this are not searched. */
@@ -27,6 +26,16 @@ export type JudgeOptions = MeterOptions & {
   readonly askWith?: ((program: Program) => AskFrom) | undefined;
 };
 
+/** A batch with its decision and replay: everything that a result is built from. */
+export type Judged = ReadBatch & {
+  readonly question: Question;
+  readonly decision: Decision;
+  readonly replay: Replay;
+  /** Source texts by path, for positions. */
+  readonly texts: ReadonlyMap<string, string>;
+  readonly start?: Start | undefined;
+};
+
 type Stage = "compile" | "read" | "decide" | "replay" | "result";
 
 /** Packages that compile, with the library, and those of them that were given. */
@@ -42,21 +51,24 @@ export function withOwn(compilation: Compilation, sources: readonly Source[]): C
 
 /** An admission after the compiler. Throws a `FaultError` when program and batch do not fit. */
 export function judge(compiled: Compiled, batch: string, options: JudgeOptions): Judged {
-  const program = loadProgram(compiled.packages, compiled.own, options);
+  return judgeWith(load(compiled, options), batch, options);
+}
+
+/** Loads a program once, for callers that judge many batches with it. */
+export function load(compiled: Compiled, options: Partial<JudgeOptions> = {}): Loaded {
+const program = loadProgram(compiled.packages, compiled.own, options);
   const { ask, start } = options.askWith?.(program) ?? {
     ask: askingTouched(program),
     start: undefined,
   };
-  return judgeWith({ program, ask, texts: compiled.texts, start }, batch, options);
+  return { program, ask, texts: compiled.texts, start };
 }
 
-/** The place of each key; a sum is no key. */
+/** Returns the position of each key. Sums come after the keys and are left out. */
 function placesOf({ keys }: Question): ReadonlyMap<string, number> {
-  return new Map(
-    keys.flatMap(({ key, sumOf }, place): [string, number][] =>
-      sumOf === undefined ? [[key, place]] : [],
-    ),
-  );
+  const places = new Map<string, number>();
+for (const { key, sumOf } of keys) if (sumOf === undefined) places.set(key, places.size);
+return places;
 }
 
 /** A program that was loaded, for who judges many batches by it. */

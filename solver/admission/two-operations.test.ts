@@ -1,6 +1,6 @@
 import { decodeAdmission } from "@receipts/formats/admission.ts";
 import { expect, test } from "vitest";
-import { admitFiles, batchName, type Files } from "./cases/mini-ledger.ts";
+import { admitFiles, batchName, type Files } from "./cases/demo.testing.ts";
 
 /**
  * Two operations with inputs of different types in one specification, and a state that is no

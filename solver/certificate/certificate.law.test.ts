@@ -1,3 +1,6 @@
+import { type Admission } from "@receipts/formats/admission.ts";
+import { load } from "../admission/judge.ts";
+import { compiled, resultText } from "../admission/cases/demo.testing.ts";
 import { encodeAdmission } from "@receipts/formats/admission-text.ts";
 import fc from "fast-check";
 import { expect, test } from "vitest";
@@ -11,16 +14,8 @@ import { assertLaw } from "../law.testing.ts";
 import { certify } from "./certificate.ts";
 import { ledgers } from "./results.testing.ts";
 
-function loaded(name: string): Loaded {
-  const sources = [...(ledgers[name] ?? [])].map(([path, text]) => ({ path, text }));
-  const own = sources.filter(({ path }) => path.endsWith(".bosatsu"));
-  const { packages, texts } = compile(own, { lints: "warn" });
-  const ours = packages.filter(({ resolved }) => !resolved.path.startsWith("library/"));
-  const program = loadProgram(packages, ours);
-  return { program, ask: asking(program), texts };
-}
 
-const programs = new Map(Object.keys(ledgers).map((name) => [name, loaded(name)]));
+const programs = Object.values(ledgers).map((files) => load(compiled(files)));
 
 const account = fc.constantFrom(..."ABCDABCDZ");
 const transfer = fc.record({
@@ -34,7 +29,6 @@ const options = fc.record({
   searchBound: fc.integer({ min: 2, max: 8 }),
 });
 
-const file = { path: "batch.json", sha256: "0".repeat(64) };
 
 test("law: whatever is admitted certifies", () => {
   const seen = new Set<string>();
@@ -45,7 +39,7 @@ test("law: whatever is admitted certifies", () => {
   const waiting = fc.array(fc.integer({ min: 1, max: 4 }), { maxLength: 3 });
   assertLaw(
     fc.property(
-      fc.constantFrom(...programs.values()),
+      fc.constantFrom(...programs),
       batch,
       options,
       fc.option(waiting, { nil: undefined }),
@@ -63,15 +57,11 @@ test("law: whatever is admitted certifies", () => {
               });
         const fresh = JSON.stringify(all.slice(operations.length));
         const judged = judgeWith(program, fresh, { ...asked, carried });
-        const files = {
-          sources: [],
-          batch: file,
-          ...(carried === undefined ? {} : { carried: file }),
-        };
-        const result = resultOf(judged, files);
+        const text = resultText(judged);
+const result: Admission = JSON.parse(text);
         for (const { verdict } of result.operations) seen.add(`${asked.mode} ${verdict}`);
         for (const { searched } of result.components) seen.add(searched ? "searched" : "too large");
-        expect(certify(encodeAdmission(result))).toMatchObject({ ok: true });
+        expect(certify(text)).toMatchObject({ ok: true });
       },
     ),
     {

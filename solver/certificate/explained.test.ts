@@ -1,3 +1,4 @@
+import { demoFile as read } from "../admission/cases/demo.testing.ts";
 import { readFileSync } from "node:fs";
 import { type Admission, decodeAdmission } from "@receipts/formats/admission.ts";
 import { sentencesOf } from "@receipts/formats/admission-sentences.ts";
@@ -6,8 +7,6 @@ import { expect, test } from "vitest";
 import { admit } from "../index.ts";
 import { explained } from "./explained.ts";
 
-const demo = new URL("../../content/demos/admission/", import.meta.url);
-const read = (path: string) => ({ path, text: readFileSync(new URL(path, demo), "utf8") });
 
 /** Transfers between four accounts, some of them of accounts and amounts that there are not. */
 const many = Array.from({ length: 60 }, (_, at) => ({

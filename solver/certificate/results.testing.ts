@@ -1,3 +1,4 @@
+import { spec, domain, handlers, miniLedger, parityLedger, compiled } from "../admission/cases/demo.testing.ts";
 import { readFileSync } from "node:fs";
 import {
   admitFiles,
@@ -7,20 +8,12 @@ import {
   type Files,
   withFile,
   withoutRule,
-} from "../admission/cases/mini-ledger.ts";
+} from "../admission/cases/demo.testing.ts";
 
 /** Results of all kinds, made by the real `admit`: what the certificate has to take, and to defend. */
 
-const demo = new URL("../../content/demos/admission/", import.meta.url);
-const ledger = "ledger.bosatsu";
-const spec = "ledger.spec.bosatsu";
-const handlers = "ledger_handlers.bosatsu";
-const read = (name: string): string => readFileSync(new URL(name, demo), "utf8");
-const demoFiles: Files = new Map(
-  [ledger, spec, handlers, batchName].map((name) => [name, read(name)]),
-);
-const escrow = withoutRule(demoFiles);
-const parity = withoutRule(withFile(demoFiles, spec, read("ledger_parity.spec.bosatsu")));
+const escrow = withoutRule(miniLedger);
+const parity = withoutRule(parityLedger);
 
 /** An edit of a file: which one, what stands there, and what is to stand there. */
 type Edit = readonly [file: string, from: string, to: string];
@@ -97,7 +90,7 @@ const notWriting = withEdits(withHandler('pure(now.get_key("A") matches Some(_))
   `Operation("transfer", ${rows}), Operation("look", ${rows}),`,
 ]);
 
-const broken = withEdits(escrow, [ledger, '"C": 40, "D": 150', '"C": -40, "D": 250']);
+const broken = withEdits(escrow, [domain, '"C": 40, "D": 150', '"C": -40, "D": 250']);
 
 /** Programs whose handlers do as they declare, each with other bounds and properties. */
 export const ledgers: Readonly<Record<string, Files>> = {
@@ -143,7 +136,7 @@ const asked: Readonly<Record<string, readonly [Files, Options?]>> = {
   "unknown key and broken bound": [batch(broken, "A>Z:1 C>D:5 A>B:10 C>C:1")],
   "broken sum": [batch(summed(300), "A>D:1 C>D:5")],
   "broken property": [
-    batch(withEdits(parity, [ledger, '"D": 150', '"D": -151']), "A>D:1 D>C:5 A>B:10"),
+    batch(withEdits(parity, [domain, '"D": 150', '"D": -151']), "A>D:1 D>C:5 A>B:10"),
   ],
   "unclassified write": [asking(unclassified, "A>B:1", "A>B:1")],
   "no implementing write": [asking(notWriting, "A>B:1", "A>B:1")],

@@ -1,12 +1,10 @@
+import { miniLedger, sourcesOf } from "../cases/demo.testing.ts";
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { certify } from "../../certificate/certificate.ts";
 import { admit } from "../../index.ts";
 
-const demo = new URL("../../../content/demos/admission/", import.meta.url);
-const sources = ["ledger.bosatsu", "ledger.spec.bosatsu", "ledger_handlers.bosatsu"].map(
-  (path) => ({ path, text: readFileSync(new URL(path, demo), "utf8") }),
-);
+const sources = sourcesOf(miniLedger);
 
 const answerTo = (text: string) => admit({ sources, batch: { path: "batch", text } });
 

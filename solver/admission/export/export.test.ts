@@ -1,31 +1,22 @@
+import { spec, domain, handlers, miniLedger, parityLedger, compiled } from "../cases/demo.testing.ts";
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { compile } from "../../bosatsu/compile.ts";
 import { FaultError } from "../../program/fault.ts";
-import { batchName, edited, type Files, withFile, withoutRule } from "../cases/mini-ledger.ts";
+import { batchName, edited, type Files, withFile, withoutRule } from "../cases/demo.testing.ts";
 import { judge, withOwn } from "../judge.ts";
-import type { Judged } from "../result/items.ts";
+import type { Judged } from "../judge.ts";
 import { tigerBeetleList } from "./tigerbeetle.ts";
 import { tlaModule } from "./tla.ts";
 import { refuseUnlikeTla } from "./tla-syntax.testing.ts";
 
-const demo = new URL("../../../content/demos/admission/", import.meta.url);
-const read = (name: string): string => readFileSync(new URL(name, demo), "utf8");
-const spec = "ledger.spec.bosatsu";
-const demoFiles: Files = new Map(
-  ["ledger.bosatsu", spec, "ledger_handlers.bosatsu", batchName].map((name) => [name, read(name)]),
-);
-const escrow = withoutRule(demoFiles);
-const parity = withoutRule(withFile(demoFiles, spec, read("ledger_parity.spec.bosatsu")));
+const escrow = withoutRule(miniLedger);
+const parity = withoutRule(parityLedger);
 const golden = (name: string): string =>
   readFileSync(new URL(`golden/${name}`, import.meta.url), "utf8");
 
 function judged(files: Files): Judged {
-  const sources = [...files].flatMap(([path, text]) =>
-    path.endsWith(".bosatsu") ? [{ path, text }] : [],
-  );
-  const compilation = compile(sources, { lints: "warn" });
-  return judge(withOwn(compilation, sources), files.get(batchName) ?? "", { searchBound: 8 });
+  return judge(compiled(files), files.get(batchName) ?? "", { searchBound: 8 });
 }
 
 test("the parity policy as a TLA+ module", () => {

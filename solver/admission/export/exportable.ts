@@ -1,5 +1,5 @@
 import { FaultError } from "../../program/fault.ts";
-import type { Judged } from "../result/items.ts";
+import type { Judged } from "../judge.ts";
 
 /** A second tool enumerates what we decide, so it is asked small questions only. */
 const exportMax = 20;

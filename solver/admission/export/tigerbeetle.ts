@@ -2,7 +2,7 @@ import { canonicalText } from "@receipts/formats/canonical-json.ts";
 import { add, type Int, subtract } from "../../bosatsu/evaluate/int.ts";
 import type { KeyState, Operation, Question } from "../decide/question.ts";
 import { sizeOf } from "../decide/question.ts";
-import type { Judged } from "../result/items.ts";
+import type { Judged } from "../judge.ts";
 import { cannotExport, refuseUnfit } from "./exportable.ts";
 
 /**

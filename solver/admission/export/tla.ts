@@ -2,7 +2,7 @@ import { add, type Int, subtract } from "../../bosatsu/evaluate/int.ts";
 import { heldOn } from "../decide/escrow.ts";
 import { type Side, sideOf, sizeOf } from "../decide/question.ts";
 import { witnessOrder } from "../replay/orders.ts";
-import type { Judged } from "../result/items.ts";
+import type { Judged } from "../judge.ts";
 import { cannotExport, refuseUnfit } from "./exportable.ts";
 
 /**

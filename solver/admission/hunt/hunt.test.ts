@@ -1,26 +1,15 @@
+import { domain, handlers, miniLedger, compiled } from "../cases/demo.testing.ts";
 import { readFileSync } from "node:fs";
 import { decodeBatch } from "@receipts/formats/batch.ts";
 import { expect, test } from "vitest";
 import { compile } from "../../bosatsu/compile.ts";
-import { admitFiles, batchName, edited, type Files, withoutRule } from "../cases/mini-ledger.ts";
+import { admitFiles, batchName, edited, type Files, withoutRule } from "../cases/demo.testing.ts";
 import { withOwn } from "../judge.ts";
 import { type Hunted, hunt } from "./hunt.ts";
 
-const demo = new URL("../../../content/demos/admission/", import.meta.url);
-const handlers = "ledger_handlers.bosatsu";
-const domain = "ledger.bosatsu";
-const miniLedger: Files = new Map(
-  [domain, "ledger.spec.bosatsu", handlers].map((name) => [
-    name,
-    readFileSync(new URL(name, demo), "utf8"),
-  ]),
-);
 
 function huntIn(files: Files, options: { runs?: number; seed?: number } = {}): Hunted {
-  const sources = Array.from(files, ([path, text]) => ({ path, text }));
-  const compilation = compile(sources, { lints: "warn" });
-  if (compilation.failed) throw new Error(JSON.stringify(compilation.problems[0]));
-  return hunt(withOwn(compilation, sources), { runs: 600, seed: 1, searchBound: 8, ...options });
+  return hunt(compiled(files), { runs: 600, seed: 1, searchBound: 8, ...options });
 }
 
 /** `transfer A A 1, transfer B C 2`: the smallest batch that drifts. */

@@ -1,3 +1,4 @@
+import { load } from "../judge.ts";
 import type { Drift } from "@receipts/formats/admission.ts";
 import { type ExactJson, exactJsonText } from "@receipts/formats/exact-json.ts";
 import { subtract, toBigInt } from "../../bosatsu/evaluate/int.ts";
@@ -76,10 +77,10 @@ type Hunting = {
 };
 
 function prepare(compiled: Compiled, { searchBound }: HuntOptions): Hunting {
-  const program = loadProgram(compiled.packages, compiled.own);
+  const loaded = load(compiled);
+const { program, ask } = loaded;
   const types = valueTypes(program.packages, program.evaluation);
-  const ask = askingTouched(program);
-  const { keys } = ask([], searchBound);
+    const { keys } = ask([], searchBound);
   const plain: Chooser = { integer: () => 0n, text: () => keys[0]?.key ?? "", below: () => 0 };
   const canHunt = (name: string): boolean => {
     const handler = program.handlers.get(name);
@@ -97,9 +98,7 @@ function prepare(compiled: Compiled, { searchBound }: HuntOptions): Hunting {
     keys: keys.flatMap(({ key, sumOf }) => (sumOf === undefined ? [key] : [])),
     edges: edgesOf(keys.slice(0, 50)),
     try: (batch) => {
-      const judged = judgeWith({ program, ask, texts: compiled.texts }, textOf(batch), {
-        searchBound,
-      });
+      const judged = judgeWith(loaded, textOf(batch), { searchBound });
       const file = { path: "", sha256: "0".repeat(64) };
       const { replay, admitted } = resultInParts(judged, { sources: [], batch: file });
       return { drift: replay.drift, admitted: admitted.length };

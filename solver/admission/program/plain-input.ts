@@ -16,9 +16,7 @@ export type PlainInput = {
   readonly read: (json: ExactJson) => Value | undefined;
   /** What `shownJson` makes of it. */
   readonly shown: (input: Value) => Shown;
-  /** The text of that, as `JSON.stringify` writes it, each line after the first below `newline`. */
-  readonly text: (input: Value, newline: string) => string;
-};
+  };
 
 /** `undefined` for any other type. `keep` may answer an equal text that is there already. */
 export function plainInput(
@@ -56,22 +54,11 @@ export function plainInput(
       }
       return shown;
     },
-    text: (input, newline) => {
-      const data = dataOf(input);
-      let text = "";
-      let at = 0;
-      for (const { name } of fields) {
-        at += 1;
-        const value = fieldOf(data, at);
-        const shown = typeof value === "boolean" ? String(value) : quoted(String(value));
-        text += `${text === "" ? "" : ","}${newline}  "${name}": ${shown}`;
-      }
-      return text === "" ? "{}" : `{${text}${newline}}`;
-    },
-  };
+      };
 }
 
-function structOf(type: Type, types: ValueTypes): Variant | undefined {
+/** Returns the constructor of a struct type, and undefined for any other type. */
+export function structOf(type: Type, types: ValueTypes): Variant | undefined {
   const shape = shapeOf(type, types);
   if (shape.tag !== "data" || shape.constructors.length !== 1) return undefined;
   const [variant] = shape.constructors;

@@ -20,7 +20,7 @@ export function replayOrders(
   decision: Decision,
   wanted: ReplayOption = "all",
 ): readonly NamedOrder[] {
-  const arrival = arrivalOf(decision);
+  const arrival = admittedInOrder(decision);
   const keep = (order: readonly number[]): readonly number[] => keepWitnesses(decision, order);
   const witness: NamedOrder = { name: "witness", order: keep(arrival) };
   if (wanted === "witness") return [witness];
@@ -33,10 +33,11 @@ export function replayOrders(
 
 /** The order that the write has to follow; any order would do when nothing was searched for. */
 export function witnessOrder(decision: Decision): readonly number[] {
-  return keepWitnesses(decision, arrivalOf(decision));
+  return keepWitnesses(decision, admittedInOrder(decision));
 }
 
-function arrivalOf({ admitted }: Decision): readonly number[] {
+/** Returns the positions of the admitted operations, in arrival order. */
+export function admittedInOrder({ admitted }: Decision): readonly number[] {
   const arrival: number[] = [];
   for (const [at, is] of admitted.entries()) if (is) arrival.push(at);
   return arrival;

@@ -1,3 +1,5 @@
+import { load } from "../judge.ts";
+import { compiled, edited, miniLedger, handlers, demoFile, batchName } from "../cases/demo.testing.ts";
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { compile } from "../../bosatsu/compile.ts";
@@ -10,23 +12,12 @@ import { readRequests } from "../program/requests.ts";
 import { replayOrders } from "./orders.ts";
 import { replay } from "./replay.ts";
 
-const demo = new URL("../../../content/demos/admission/", import.meta.url);
-const read = (path: string): { path: string; text: string } => ({
-  path,
-  text: readFileSync(new URL(path, demo), "utf8"),
-});
 
 test("a decision that its own replay contradicts is a fault of ours", () => {
-  const handlers = read("ledger_handlers.bosatsu");
-  const unguarded = handlers.text.replace("if now.permits(request)", "if True");
-  const { packages } = compile(
-    [read("ledger.bosatsu"), read("ledger.spec.bosatsu"), { ...handlers, text: unguarded }],
-    { lints: "warn" },
-  );
-  const own = packages.filter(({ resolved }) => !resolved.path.startsWith("library/"));
-  const program = loadProgram(packages, own);
-  const { requests } = readRequests(read("batch-sample.json").text, program);
-  const question = asking(program)(requests, 8);
+  const unguarded = edited(miniLedger, handlers, "if now.permits(request)", "if True");
+const { program, ask } = load(compiled(unguarded));
+const { requests } = readRequests(demoFile(batchName).text, program);
+const question = ask(requests, 8);
   const places = new Map(question.keys.map(({ key }, place) => [key, place]));
   const everything: Decision = {
     ...decide(question),

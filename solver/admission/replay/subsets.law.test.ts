@@ -1,3 +1,5 @@
+import { load } from "../judge.ts";
+import { compiled } from "../cases/demo.testing.ts";
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { compile } from "../../bosatsu/compile.ts";
@@ -61,14 +63,7 @@ spec: Spec[Ledger] = Spec {
   ],
 }
 `;
-  const { packages, failed, problems } = compile([{ path: "ledger.bosatsu", text }], {
-    lints: "warn",
-  });
-  if (failed) throw new Error(JSON.stringify(problems.map(({ code, region }) => [code, region])));
-  return loadProgram(
-    packages,
-    packages.filter(({ resolved }) => !resolved.path.startsWith("library/")),
-  );
+  return load(compiled(new Map([["ledger.bosatsu", text]]))).program;
 }
 
 const programs = {

@@ -1,10 +1,10 @@
+import { starvingAge } from "@receipts/formats/batch.ts";
 import {
   type Admission,
   type AdmissionComponent,
   type AdmissionPrice,
   type AdmissionReplay,
-  starvingAge,
-} from "@receipts/formats/admission.ts";
+  } from "@receipts/formats/admission.ts";
 import type { AdmissionInParts } from "@receipts/formats/admission-text.ts";
 import { positionAt } from "../../bosatsu/tree/source.ts";
 import type { Decision } from "../decide/decide.ts";
@@ -16,25 +16,16 @@ import { isUndecided, type Question } from "../decide/question.ts";
 import { admittedRanges, fitsAfterWrite, independentRanges } from "../decide/ranges.ts";
 import { ageOf } from "../program/requests.ts";
 import type { Drift } from "../replay/drift.ts";
-import { witnessOrder } from "../replay/orders.ts";
-import { each, textsOf } from "./item-texts.ts";
-import { idAt, type Judged, keyIn, operationIn, type Told } from "./items.ts";
+import { admittedInOrder, witnessOrder } from "../replay/orders.ts";
+import type { Judged } from "../judge.ts";
+import { keyEntries } from "./keys.ts";
+import { idAt, operationEntries } from "./operations.ts";
 
 export type AdmissionFiles = Pick<
   Admission,
   "sources" | "batch" | "carried" | "state" | "handlers"
 >;
 
-/** The result as the file shows it, its operations at hand. */
-export function resultOf(judged: Judged, files: AdmissionFiles): Admission {
-  const parts = resultInParts(judged, files);
-  const { texts: _, ...whole } = {
-    ...parts,
-    keys: [...parts.keys],
-    operations: [...parts.operations],
-  };
-  return whole;
-}
 
 /**
  * The result as the file shows it; its keys and operations are made each time they are asked for, since
@@ -45,18 +36,18 @@ export function resultInParts(judged: Judged, files: AdmissionFiles): AdmissionI
   const drifted = replay.drift !== undefined;
   const decision = drifted ? nothingAdmitted(judged.decision) : judged.decision;
   const undecided = nothingDecided(decision);
-  const price = drifted || undecided ? null : priceIn(priceOf(question, decision));
-  const admitted = idsOf(decision, question);
-  const told = toldOf({ ...judged, decision }, !drifted && !undecided);
+  const price = drifted || undecided ? null : priceOf(question, decision);
+  const admitted = admittedInOrder(decision).map((at) => idAt(question, at));
+  const standing = { ...judged, decision };
+const holders = holdersOf(question, decision.admitted);
   const searched = decision.components.some(({ witness }) => witness !== undefined);
   return {
     schema: isNewer(judged, files) ? "yichus.admission/2" : "yichus.admission/1",
     ...files,
     searchBound: question.searchBound,
     mode: decision.mode,
-    keys: keptWhenFew(each(question.keys.length, (key) => keyIn(told, key))),
-    operations: keptWhenFew(each(question.operations.length, (at) => operationIn(told, at))),
-    texts: textsOf(told),
+    keys: lazyList(question.keys.length, keyEntries(standing, holders, !drifted && !undecided)),
+operations: lazyList(question.operations.length, operationEntries(standing, holders)),
     components: decision.components.map((component) => componentIn(question, component)),
     admitted,
     order: searched ? witnessOrder(decision).map((at) => idAt(question, at)) : "any",
@@ -84,43 +75,16 @@ function isNewer({ decision }: Judged, { state, handlers }: AdmissionFiles): boo
   return isGiven || decision.reasons.some((reason) => reason?.reason === "refused");
 }
 
-/** Past so many, items are made again for who asks again, in place of being kept. */
-const keptMax = 20_000;
 
-function keptWhenFew<Item>(items: Iterable<Item>): Iterable<Item> {
-  let kept: readonly Item[] | undefined;
+
+
+
+function lazyList<Item>(count: number, build: (at: number) => Item): Iterable<Item> {
   return {
     *[Symbol.iterator]() {
-      if (kept !== undefined) return yield* kept;
-      const made: Item[] = [];
-      let count = 0;
-      for (const item of items) {
-        count += 1;
-        if (count <= keptMax) made.push(item);
-        yield item;
-      }
-      if (count <= keptMax) kept = made;
+      for (let at = 0; at < count; at += 1) yield build(at);
     },
   };
-}
-
-function toldOf(judged: Judged, isDecided: boolean): Told {
-  const { question, decision } = judged;
-  const holders = holdersOf(question, decision.admitted);
-  return {
-    judged,
-    holders,
-    independent: isDecided ? independentRanges(question, decision) : undefined,
-    explain: explainer(question, decision, holders),
-    range: admittedRanges(question, decision),
-    fitsAfter: fitsAfterWrite(question, decision),
-  };
-}
-
-function idsOf({ admitted }: Decision, question: Question): string[] {
-  const ids: string[] = [];
-  for (const [at, is] of admitted.entries()) if (is) ids.push(idAt(question, at));
-  return ids;
 }
 
 function starvingIn(
@@ -171,9 +135,6 @@ function componentIn(
   };
 }
 
-function priceIn({ admitted, bestAnyOrder, arrivalSerial, bestFixedOrder }: Price): AdmissionPrice {
-  return { admitted, bestAnyOrder, arrivalSerial, bestFixedOrder };
-}
 
 function replayIn({ question, requests, replay, texts }: Judged, notRun: boolean): AdmissionReplay {
   const { orders, steps, subsets, drift } = replay;

@@ -99,12 +99,10 @@ function whole(admission: AdmissionInParts, operations: Iterable<Verdict>): read
 
 /** Columns as wide as their widest cell; no space at the end of a line. */
 function* table(rows: readonly Row[]): Generator<string> {
-  let widths = widthsOf(head);
-  for (const { cells } of rows) {
-    widths = widths.map((width, column) => Math.max(width, cells[column]?.length ?? 0));
-  }
-  yield line(head, widths);
-  for (const { cells } of rows) yield line(cells, widths);
+  const widths = head.map((title, column) =>
+rows.reduce((width, { cells }) => Math.max(width, cells[column]?.length ?? 0), title.length));
+yield line(head, widths);
+for (const { cells } of rows) yield line(cells, widths);
 }
 
 const head = ["id", "operation", "verdict", ""];
@@ -118,9 +116,6 @@ function rowOf(operation: AdmissionOperation): Row {
   return { verdict, cells: [id, handler, verdict, remark(operation)] };
 }
 
-function widthsOf(row: readonly string[]): readonly number[] {
-  return row.map((cell) => cell.length);
-}
 
 function line(row: readonly string[], widths: readonly number[]): string {
   const padded = row.map((cell, column) => cell.padEnd(widths[column] ?? 0));

@@ -1,3 +1,4 @@
+import { structOf } from "../program/plain-input.ts";
 import { shapeOf, type ValueTypes, type Variant } from "../../bosatsu/evaluate/value-types.ts";
 import type { Type } from "../../bosatsu/tree/type.ts";
 import { plainName } from "../../program/plain-name.ts";
@@ -19,13 +20,6 @@ export function entryType(type: Type, types: ValueTypes): Type | undefined {
   return isByText ? shape.value : undefined;
 }
 
-/** The struct that the entries of a dictionary are, where they are one. */
-export function structOf(type: Type, types: ValueTypes): Variant | undefined {
-  const shape = shapeOf(type, types);
-  if (shape.tag !== "data" || shape.constructors.length !== 1) return undefined;
-  const [variant] = shape.constructors;
-  return variant?.name === shape.name ? variant : undefined;
-}
 
 /** Columns as they are written where no file says how they are called. */
 export function usualColumns(entry: Type, types: ValueTypes): Columns {

@@ -1,3 +1,4 @@
+import { structOf } from "../program/plain-input.ts";
 import type { ExactJson } from "@receipts/formats/exact-json.ts";
 import { inMessage } from "@receipts/formats/message-text.ts";
 import { eachRow } from "@receipts/formats/tables/each-row.ts";
@@ -12,7 +13,7 @@ import { type ReadCell, readCell } from "../../program/cells.ts";
 import { sourcesFault } from "../../program/fault.ts";
 import { plainName } from "../../program/plain-name.ts";
 import { readInt } from "../program/plain-input.ts";
-import { type Columns, columnsOf, structOf } from "./columns.ts";
+import { type Columns, columnsOf,  } from "./columns.ts";
 
 type ReadTable = { readonly state: Value; readonly columns: Columns };
 

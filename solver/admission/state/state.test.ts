@@ -1,13 +1,10 @@
+import { miniLedger, sourcesOf } from "../cases/demo.testing.ts";
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { certify } from "../../certificate/certificate.ts";
 import { type Admission, admit, type Refused, type Source } from "../../index.ts";
 
-const demo = new URL("../../../content/demos/admission/", import.meta.url);
-const ledger = ["ledger.bosatsu", "ledger.spec.bosatsu", "ledger_handlers.bosatsu"].map((path) => ({
-  path,
-  text: readFileSync(new URL(path, demo), "utf8"),
-}));
+const ledger = sourcesOf(miniLedger);
 
 const transfer = (id: string, source: string, target: string, amount: number | string) => ({
   id,

@@ -1,5 +1,7 @@
+import { load } from "../judge.ts";
+import { compiled, edited, type Files, spec, handlers, miniLedger, parityLedger, resultText } from "../cases/demo.testing.ts";
 import { readFileSync } from "node:fs";
-import { anyAdmissionSchema, type BoundWhy } from "@receipts/formats/admission.ts";
+import { anyAdmissionSchema, type Admission, type BoundWhy } from "@receipts/formats/admission.ts";
 import { admissionText } from "@receipts/formats/admission-text.ts";
 import { encodeWith } from "@receipts/formats/encode-with.ts";
 import fc from "fast-check";
@@ -11,40 +13,19 @@ import { asking } from "../program/ask.ts";
 import { loadProgram } from "../program/program.ts";
 import { resultInParts, resultOf } from "./result.ts";
 
-const demo = new URL("../../../content/demos/admission/", import.meta.url);
-const read = (path: string): { path: string; text: string } => ({
-  path,
-  text: readFileSync(new URL(path, demo), "utf8"),
-});
 
-/** The demo's ledger, with a sum that is bounded, a policy or not, and one handler or another. */
-function loaded(spec: string, edit: (text: string) => string = (text) => text): Loaded {
-  const specification = read(spec);
-  const handlers = read("ledger_handlers.bosatsu");
-  const { packages, texts } = compile(
-    [
-      read("ledger.bosatsu"),
-      {
-        path: spec,
-        text: specification.text
-          .replace("AllKeys,", "AllKeys, SumOf,")
-          .replace("bounds: [", 'bounds: [AtLeast("a-and-b", SumOf(["A", "B"]), _ -> 20),'),
-      },
-      { path: handlers.path, text: edit(handlers.text) },
-    ],
-    { lints: "warn" },
-  );
-  const own = packages.filter(({ resolved }) => !resolved.path.startsWith("library/"));
-  const program = loadProgram(packages, own);
-  return { program, ask: asking(program), texts };
+/** Loads the demo with one more bound, on a sum of keys. */
+function withSum(files: Files): Loaded {
+const importing = edited(files, spec, "AllKeys,", "AllKeys, SumOf,");
+const bound = 'AtLeast("a-and-b", SumOf(["A", "B"]), _ -> 20)';
+return load(compiled(edited(importing, spec, "bounds: [", `bounds: [${bound},`)));
 }
 
+const debit = "source).sub(amount)";
 const programs = {
-  escrow: loaded("ledger.spec.bosatsu"),
-  parity: loaded("ledger_parity.spec.bosatsu"),
-  drifting: loaded("ledger.spec.bosatsu", (text) =>
-    text.replace("source).sub(amount)", "source).sub(amount).sub(1)"),
-  ),
+escrow: withSum(miniLedger),
+parity: withSum(parityLedger),
+drifting: withSum(edited(miniLedger, handlers, debit, `${debit}.sub(1)`)),
 };
 
 const id = fc.oneof(
@@ -84,7 +65,6 @@ const crowded = fc
     ...after,
   ]);
 
-const files = { sources: [], batch: { path: "batch.json", sha256: "0".repeat(64) } };
 
 const program = fc.constantFrom("escrow", "parity", "drifting");
 
@@ -100,22 +80,22 @@ const expected = [
   ),
 ];
 
-test("law: what is written out at once is what is made and then written", () => {
+test("law: a result fits its schema and has its fields in the schema's order", () => {
   const seen = new Set<string>();
   assertLaw(
     fc.property(program, fc.oneof(batch, crowded), (name, transfers) => {
       const text = JSON.stringify(
         transfers.map(({ id: each, ...input }) => ({ id: each, operation: "transfer", input })),
       );
-      const judged = judgeWith(programs[name], text, { searchBound: 8 });
-      const whole = resultOf(judged, files);
+      const result = textFor(name, text);
+const whole: Admission = JSON.parse(result);
       for (const operation of whole.operations) {
         seen.add(`${name} ${operation.verdict}`);
         for (const why of operation.verdict === "deferred" ? operation.why : []) {
           if ("bound" in why) seen.add(shapeOf(why));
         }
       }
-      expect([...admissionText(resultInParts(judged, files))].join("")).toBe(
+      expect(result).toBe(
         encodeWith(anyAdmissionSchema, whole),
       );
     }),
@@ -155,7 +135,7 @@ test("law: neither the order of fields nor the form of integers changes a byte o
         ];
         return objectText(turned(fields, how));
       });
-      expect(resultText(name, `[${other}]`)).toBe(resultText(name, `[${plain}]`));
+      expect(textFor(name, `[${other}]`)).toBe(textFor(name, `[${plain}]`));
     }),
     { numRuns: 120 },
   );
@@ -175,7 +155,6 @@ function turned(
   return isReversed ? after.toReversed() : after;
 }
 
-function resultText(name: keyof typeof programs, text: string): string {
-  const judged = judgeWith(programs[name], text, { searchBound: 8 });
-  return [...admissionText(resultInParts(judged, files))].join("");
+function textFor(name: keyof typeof programs, text: string): string {
+  return resultText(judgeWith(programs[name], text, { searchBound: 8 }));
 }
