@@ -1,5 +1,5 @@
 import * as z from "zod/mini";
-import { count, integer } from "./whole-numbers.ts";
+import { count, integer } from "./solver-values.ts";
 
 // What an admission says of one operation: whether it is admitted, and if not, why and what would help.
 

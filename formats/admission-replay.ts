@@ -1,5 +1,5 @@
 import * as z from "zod/mini";
-import { count, integer } from "./whole-numbers.ts";
+import { count, integer } from "./solver-values.ts";
 
 // What came of running the admitted operations through the real handlers.
 

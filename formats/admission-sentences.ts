@@ -5,6 +5,7 @@ import type {
   AdmissionReplay,
   AdmittedIff,
   BoundWhy,
+  Drift,
   PropertyWhy,
 } from "./admission.ts";
 import type { AdmissionInParts } from "./admission-text.ts";
@@ -217,16 +218,7 @@ function nearOf(near: readonly string[] | undefined): string {
 
 /** What the replay found, in one sentence. */
 export function replaySentence({ status, orders, steps, subsets, drift }: AdmissionReplay): string {
-  if (drift !== null) {
-    const { order, step, id, operation, key, expected, got, position } = drift;
-    const at =
-      position === null ? "" : ` See ${position.path}:${position.line}:${position.column}.`;
-    const refused = `although the specification refuses ${id} (${operation})`;
-    const ran = `at step ${step} of the ${order} order, ${id} (${operation})`;
-    const during = order === "refused" ? refused : ran;
-    const where = id === null ? "before the first operation" : during;
-    return `Model drift ${where}: ${key} ${balance("should be", expected, "should not exist")} and ${balance("is", got, "is gone")}.${at}`;
-  }
+  if (drift !== null) return driftSentence(drift);
   if (status === "not run") return "Nothing was replayed.";
   const whole = `${orders} orders with ${steps} steps`;
   const parts =
@@ -234,6 +226,16 @@ export function replaySentence({ status, orders, steps, subsets, drift }: Admiss
       ? ""
       : `, and ${subsets.groups} of ${subsets.of} groups from all their subsets with ${subsets.steps} steps`;
   return `Replayed through the handlers: ${whole}${parts}; every balance was as declared.`;
+}
+
+export function driftSentence(drift: Drift): string {
+  const { order, step, id, operation, key, expected, got, position } = drift;
+  const at = position === null ? "" : ` See ${position.path}:${position.line}:${position.column}.`;
+  const refused = `although the specification refuses ${id} (${operation})`;
+  const ran = `at step ${step} of the ${order} order, ${id} (${operation})`;
+  const during = order === "refused" ? refused : ran;
+  const where = id === null ? "before the first operation" : during;
+  return `Model drift ${where}: ${key} ${balance("should be", expected, "should not exist")} and ${balance("is", got, "is gone")}.${at}`;
 }
 
 function balance(verb: string, value: string | null, none: string): string {

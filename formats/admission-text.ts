@@ -15,9 +15,7 @@ const pieceLength = 64;
 export type AdmissionInParts = Omit<Admission, "keys" | "operations"> & {
   readonly keys: Iterable<AdmissionKey>;
   readonly operations: Iterable<AdmissionOperation>;
-  };
-
-
+};
 
 /**
  * The same text in pieces, so that nobody has to hold a large one. The type stands for the schema's
@@ -34,8 +32,6 @@ export function* admissionText(admission: AdmissionInParts): Generator<string> {
   yield* listText(operations);
   yield `,${JSON.stringify(after, null, 2).slice("{".length)}\n`;
 }
-
-
 
 /** Yields the text of a list that is a top-level field. */
 function* listText(items: Iterable<object>): Generator<string> {

@@ -8,13 +8,8 @@ import {
 } from "./admission-operation.ts";
 import { newerReplaySchema, replaySchema } from "./admission-replay.ts";
 import { withoutMark } from "./byte-order-mark.ts";
-import { count, integer } from "./whole-numbers.ts";
+import { count, file, integer } from "./solver-values.ts";
 import "./zod-words.ts";
-
-const file = z.strictObject({
-  path: z.string(),
-  sha256: z.string().check(z.regex(/^[0-9a-f]{64}$/, "64 lowercase hex digits")),
-});
 
 const held = z.strictObject({ id: z.string(), amount: integer });
 
@@ -136,7 +131,6 @@ export type Drift = NonNullable<AdmissionReplay["drift"]>;
 export type BoundWhy = z.infer<typeof boundWhySchema>;
 export type PropertyWhy = z.infer<typeof propertyWhySchema>;
 export type AdmittedIff = z.infer<typeof admittedIffSchema>;
-
 
 /** Reads an admission's text. Throws a zod error that names the field. */
 export function decodeAdmission(text: string): Admission {

@@ -1,11 +1,6 @@
-import * as z from "zod/mini";
-import { canonicalText } from "./canonical-json.ts";
 import { type ExactJson, isJsonArray, readExactItems } from "./exact-json.ts";
-import { inMessage } from "./message-text.ts";
 import { escapeToken } from "./json-pointer.ts";
-
-
-
+import { inMessage } from "./message-text.ts";
 
 /** One operation of a batch, read without loss. */
 export type BatchOperation = {
@@ -33,7 +28,6 @@ export type BatchProblem = {
 export type DecodedBatch =
   | { readonly ok: true; readonly operations: readonly BatchOperation[] }
   | { readonly ok: false; readonly problem: BatchProblem };
-
 
 /** Reads a batch's text; the first problem refuses the whole. */
 export function decodeBatch(text: string): DecodedBatch {
@@ -143,8 +137,6 @@ function nameOf(value: ExactJson): string {
   return "a number";
 }
 
-
 function problem(code: BatchProblem["code"], pointer: string, message: string): BatchProblem {
   return { code, pointer, position: undefined, message };
 }
-

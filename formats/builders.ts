@@ -1,8 +1,6 @@
 import * as z from "zod";
 import { encodeWith } from "./encode-with.ts";
-import { verdicts } from "./manifest.ts";
-
-const digest = z.strictObject({ sha256: z.string().regex(/^[0-9a-f]{64}$/) });
+import { digest, verdicts } from "./manifest.ts";
 
 const builderSchema = z.strictObject({
   system: z.string(),

@@ -6,7 +6,7 @@ import {
   newerAdmissionSchema,
 } from "./admission.ts";
 import type { AdmissionInParts } from "./admission-text.ts";
-import { count, integer } from "./whole-numbers.ts";
+import { count, integer } from "./solver-values.ts";
 
 const whole = newerAdmissionSchema.shape;
 

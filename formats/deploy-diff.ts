@@ -1,8 +1,7 @@
 import * as z from "zod";
 import { encodeWith } from "./encode-with.ts";
-import { type Manifest, manifestSchema, type Run } from "./manifest.ts";
-
-const digest = z.strictObject({ sha256: z.string().regex(/^[0-9a-f]{64}$/) });
+import { digest, type Manifest, manifestSchema, type Run } from "./manifest.ts";
+import { findingSchema } from "./rerun-report.ts";
 
 const changeSchema = z.strictObject({
   /** `row` is a field of the row itself, such as `command`; the others are files and streams. */
@@ -12,13 +11,7 @@ const changeSchema = z.strictObject({
   before: z.string().nullable(),
   after: z.string().nullable(),
   /** For a JSON product: the first places that differ, in document order, and what stands there. */
-  differences: z.array(
-    z.strictObject({
-      pointer: z.string(),
-      before: z.string().optional(),
-      after: z.string().optional(),
-    }),
-  ),
+  differences: findingSchema.shape.differences,
   /** How many places differ in all; 0 where the two could not be read as JSON. */
   differing: z.int().nonnegative(),
 });

@@ -1,8 +1,8 @@
 import * as z from "zod";
 import { encodeWith } from "./encode-with.ts";
 import { knownPart } from "./known-part.ts";
+import { digest } from "./manifest.ts";
 
-const digest = z.strictObject({ sha256: z.string().regex(/^[0-9a-f]{64}$/) });
 const instant = z.string().regex(/^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3}Z$/);
 const count = z.int().nonnegative();
 

@@ -1,8 +1,7 @@
 import * as z from "zod";
 import { encodeWith } from "./encode-with.ts";
 import { knownPart } from "./known-part.ts";
-
-const digest = z.strictObject({ sha256: z.string().regex(/^[0-9a-f]{64}$/) });
+import { digest } from "./manifest.ts";
 
 const deploySchema = z.strictObject({
   /** The manifest that was deployed: what it pins is what was published. */

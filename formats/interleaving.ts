@@ -1,17 +1,8 @@
 import * as z from "zod/mini";
 import { withoutMark } from "./byte-order-mark.ts";
 import { encodeWith } from "./encode-with.ts";
+import { bigCount, count, file } from "./solver-values.ts";
 import "./zod-words.ts";
-
-/** A count of any size. */
-const integer = z.string().check(z.regex(/^(0|[1-9]\d*)$/, "a whole number as decimal text"));
-
-const count = z.int().check(z.nonnegative());
-
-const file = z.strictObject({
-  path: z.string(),
-  sha256: z.string().check(z.regex(/^[0-9a-f]{64}$/, "64 lowercase hex digits")),
-});
 
 /** What a cell holds; integers are decimal text. */
 const held = z.strictObject({ cell: z.string(), value: z.json() });
@@ -56,7 +47,7 @@ export const propertySchema = z.strictObject({
    * Of how many whole interleavings it is said: for an always those that break it, for a sometimes
    * those that reach it; `null` when they were not all explored.
    */
-  interleavings: z.nullable(integer),
+  interleavings: z.nullable(bigCount),
   /** The place in `schedules` of the one that shows it. */
   schedule: z.nullable(count),
 });
@@ -86,7 +77,7 @@ export const interleavingSchema = z.strictObject({
       /** Steps taken to find them. */
       steps: count,
       /** Whole interleavings that they stand for; `null` when the bound stopped it. */
-      interleavings: z.nullable(integer),
+      interleavings: z.nullable(bigCount),
       /** The most steps that are taken. */
       bound: count,
       reduction: z.strictObject({

@@ -62,4 +62,3 @@ function isRecord(value: unknown): value is Record<string, unknown> {
 function compact(value: unknown): string | undefined {
   return value === undefined ? undefined : JSON.stringify(value);
 }
-

@@ -18,4 +18,3 @@ export function valueAt(document: unknown, pointer: string): unknown {
 export function escapeToken(key: string): string {
   return key.replaceAll("~", "~0").replaceAll("/", "~1");
 }
-

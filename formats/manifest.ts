@@ -12,7 +12,7 @@ const path = z.string().regex(
   "a relative path with forward slashes, without . or .. parts and control characters",
 );
 
-const digest = z.strictObject({
+export const digest = z.strictObject({
   sha256: z.string().regex(/^[0-9a-f]{64}$/, "64 lowercase hex digits"),
 });
 

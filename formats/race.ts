@@ -1,10 +1,8 @@
 import * as z from "zod/mini";
 import { withoutMark } from "./byte-order-mark.ts";
 import { encodeWith } from "./encode-with.ts";
+import { bigCount, file } from "./solver-values.ts";
 import "./zod-words.ts";
-
-/** A count of any size. */
-const integer = z.string().check(z.regex(/^(0|[1-9]\d*)$/, "a whole number as decimal text"));
 
 /** A place in one of the lists of the document, from 0. */
 const place = z.int().check(z.nonnegative());
@@ -43,7 +41,7 @@ const end = z.strictObject({
 /** Orders that end alike. */
 const outcome = z.strictObject({
   ...end.shape,
-  orders: z.nullable(integer),
+  orders: z.nullable(bigCount),
   /** Who goes, turn by turn, in the clearest of them: fewest changes of who goes, then fewest who wait. */
   clearest: z.array(place),
 });
@@ -56,10 +54,7 @@ const outcome = z.strictObject({
  */
 export const raceSchema = z.strictObject({
   schema: z.literal("yichus.race/1"),
-  source: z.strictObject({
-    path: z.string(),
-    sha256: z.string().check(z.regex(/^[0-9a-f]{64}$/, "64 lowercase hex digits")),
-  }),
+  source: file,
   title: z.string(),
   transactions: z.array(z.string()),
   /** `sql` is `null` for the rule of a race that has none of its own: it ends as one after the other would. */
@@ -68,8 +63,8 @@ export const raceSchema = z.strictObject({
     z.strictObject({
       level: z.enum(["read committed", "repeatable read", "serializable"]),
       /** All orders, and those that break a rule or leave somebody waiting; `null` where not decided. */
-      orders: z.nullable(integer),
-      broken: z.nullable(integer),
+      orders: z.nullable(bigCount),
+      broken: z.nullable(bigCount),
       /** Why there are no counts; the nodes then hold only orders that were run. */
       undecided: z.nullable(z.string()),
       /** The broken ones first, then by their numbers of orders. */

@@ -1,7 +1,7 @@
-import { escapeToken } from "./json-pointer.ts";
 import * as z from "zod/mini";
 import { type BatchOperation, decodeOperations } from "./batch.ts";
 import { type ExactJson, readExactJson } from "./exact-json.ts";
+import { escapeToken } from "./json-pointer.ts";
 import { parsePlainJson } from "./plain-json.ts";
 import "./zod-words.ts";
 

@@ -1,7 +1,6 @@
 import * as z from "zod/mini";
 import { encodeWith } from "./encode-with.ts";
-
-const count = z.int().check(z.nonnegative());
+import { count } from "./solver-values.ts";
 
 const failureSchema = z.strictObject({
   /** The names of the suites around the assertion, from the outside. */

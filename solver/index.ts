@@ -170,26 +170,24 @@ export async function admit({
   explain = true,
   ...options
 }: Batch): Promise<Admission | Refused> {
-  const [{ answerInPieces }, words] = await Promise.all([
-    import("./admission/answer.ts"),
+  const [engine, { encodeAdmission }, words] = await Promise.all([
+    import("./admission/admit.ts"),
+    import("@receipts/formats/admission-text.ts"),
     explain ? import("@receipts/formats/admission-sentences.ts") : undefined,
   ]);
   const given = { lints: "error", searchBound: searchBoundDefault, ...options } as const;
-  const { admission, result, deferred, nextState, status, diagnostics, problems } =
-    await answerInPieces(
-      {
-        sources,
-        batch: fileOf(batch, "batch.json"),
-        carried,
-        state,
-        nextState: nextPath,
-        tables: () => import("./admission/tables.ts"),
-        options: given,
-      },
-      { explain: false, isSilent: true },
-    );
-  const found = { problems: diagnostics, printed: problems };
-  if (admission === undefined || result === undefined) return { ok: false, ...found };
+  const admitted = await engine.admit({
+    sources,
+    batch: fileOf(batch, "batch.json"),
+    carried,
+    state,
+    nextState: nextPath,
+    tables: () => import("./admission/tables.ts"),
+    options: given,
+  });
+  const found = { problems: admitted.diagnostics, printed: admitted.problems };
+  if (admitted.admission === undefined) return { ok: false, ...found };
+  const { admission, deferred, nextState, status } = admitted;
   return {
     ok: true,
     isClean: status === 0,
@@ -202,7 +200,7 @@ export async function admit({
     })),
     waiting: deferred,
     nextState,
-    document: [...result].join(""),
+    document: encodeAdmission(admission),
     ...found,
   };
 }

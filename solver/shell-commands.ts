@@ -20,6 +20,12 @@ const levels: Readonly<Record<string, readonly Level[]>> = {
 /** Characters in a line where no terminal says how many it has. */
 const widthDefault = 100;
 
+const state = {
+  takes: "file",
+  about: "the balances to start from, as CSV or JSON",
+  reads: true,
+} as const;
+
 const tables = () => import("./admission/tables.ts");
 
 /** Takes its balances from a table, which a page has none of. */
@@ -57,7 +63,7 @@ contradicts its own replay.`,
   operands: { paths },
   flags: {
     ...admitFlags,
-    state: { takes: "file", about: "the balances to start from, as CSV or JSON", reads: true },
+    state,
     nextState: {
       takes: "file",
       about: "where to write the balances after the write",
@@ -122,7 +128,7 @@ ends it.`,
   operands: { paths },
   flags: {
     ...batch,
-    state: { takes: "file", about: "the balances to start from, as CSV or JSON", reads: true },
+    state,
     mode: admitFlags.mode,
     searchBound: admitFlags.searchBound,
   },
@@ -299,16 +305,7 @@ const repl = command({
   notes: `
 Where files are given, all names of the last one are known. A definition is kept for what follows; a line
 that ends with : or an open bracket goes on until an empty one. :type EXPRESSION says a type.`,
-  operands: {
-    paths: {
-      takes: "path",
-      about: "Bosatsu files, and folders that hold some at any depth",
-      isOptional: true,
-      isMany: true,
-      reads: true,
-      ending: ".bosatsu",
-    },
-  },
+  operands: { paths: { ...paths, isOptional: true } },
   run: async (given, world) => (await import("./repl/repl.ts")).repl(given, world),
 });
 

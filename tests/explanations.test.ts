@@ -13,8 +13,8 @@ import { htmlOf } from "../site/markup/html.ts";
 import { independence, verdictTable } from "../site/views/verdict-table.ts";
 import { admit } from "../solver/admission/admit.ts";
 import { caseBatch, caseSources } from "../solver/admission/cases/bosatsu-case.ts";
-import { readKnownAnswers } from "../solver/admission/cases/known-answers.ts";
 import { edited, type Files } from "../solver/admission/cases/demo.testing.ts";
+import { readKnownAnswers } from "../solver/admission/cases/known-answers.ts";
 import { admissionLines } from "../solver/admission/result/text.ts";
 import type { Source } from "../solver/bosatsu/tree/source.ts";
 
@@ -75,7 +75,7 @@ type Said = {
 /** The result as its file has it, and what `--explain` adds below the rest. */
 async function said({ name, sources, batch, searchBound }: Asked): Promise<Said> {
   const admitted = await admit({ sources, batch, options: { lints: "warn", searchBound } });
-  if (!admitted.ok) throw new Error(`${name} is refused`);
+  if (admitted.admission === undefined) throw new Error(`${name} is refused`);
   const text = (explain: boolean) => [...admissionLines(admitted.admission, explain)].join("");
   const lines = text(true).slice(text(false).length).split("\n");
   const admission = decodeAdmission([...admissionText(admitted.admission)].join(""));

@@ -38,7 +38,9 @@ export const batchPart: Part = {
       loaded: programWith(accounts),
       batch: batchOf(operations, accounts),
     }));
-    const all = Array.from({ length: warmUps + rounds }, () => problems.map((each) => costOfWhole(each)));
+    const all = Array.from({ length: warmUps + rounds }, () =>
+      problems.map((each) => costOfWhole(each)),
+    );
     return {
       figures: Object.fromEntries(
         accountCounts.map((accounts, at) => [

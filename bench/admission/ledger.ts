@@ -1,7 +1,6 @@
-import { type Loaded, load, withOwn } from "../../solver/admission/judge.ts";
 import { readFileSync } from "node:fs";
 import type { Question } from "../../solver/admission/decide/question.ts";
-import { loadProgram, type Program } from "../../solver/admission/program/program.ts";
+import { type Loaded, load, withOwn } from "../../solver/admission/judge.ts";
 import { compile } from "../../solver/bosatsu/compile.ts";
 import type { Source } from "../../solver/bosatsu/tree/source.ts";
 
@@ -35,10 +34,10 @@ export function sourcesWith(
 }
 
 export function programWith(accounts: number, policy: Policy = "none"): Loaded {
-const sources = sourcesWith(accounts, { policy });
-const compilation = compile(sources);
-if (compilation.failed) throw new Error("the benchmark's ledger does not compile");
-return load(withOwn(compilation, sources));
+  const sources = sourcesWith(accounts, { policy });
+  const compilation = compile(sources);
+  if (compilation.failed) throw new Error("the benchmark's ledger does not compile");
+  return load(withOwn(compilation, sources));
 }
 
 /** Transfers between accounts, the same on every run. Numerical Recipes' generator. */

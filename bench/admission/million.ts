@@ -1,20 +1,13 @@
-import { costOfWhole } from "./whole.ts";
 import { spawnSync } from "node:child_process";
 import { closeSync, mkdtempSync, openSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { admissionText } from "@receipts/formats/admission-text.ts";
 import * as z from "zod";
-import type { Question } from "../../solver/admission/decide/question.ts";
-import { judgeWith } from "../../solver/admission/judge.ts";
-import { asking } from "../../solver/admission/program/ask.ts";
-import { resultInParts } from "../../solver/admission/result/result.ts";
-import { searchBoundDefault } from "../../solver/limits.ts";
 import type { Found, Part } from "../harness/part.ts";
-import { threadTime } from "../harness/timing.ts";
 import { greedy } from "./batch.ts";
-import { batchOf, programWith, reference } from "./ledger.ts";
+import { batchOf, programWith } from "./ledger.ts";
+import { costOfWhole } from "./whole.ts";
 
 const operations = 1_000_000;
 const accounts = 10_000;
@@ -84,11 +77,11 @@ function run(): z.infer<typeof costSchema> {
   const folder = mkdtempSync(join(tmpdir(), "million-"));
   try {
     const problem = { loaded: programWith(accounts), batch: batchOf(operations, accounts) };
-const result = openSync(join(folder, "admission.json"), "w");
-const { value, reference } = costOfWhole(problem, (piece) => writeFileSync(result, piece));
-closeSync(result);
-const peak = process.resourceUsage().maxRSS * 1024;
-return { thread: value, reference, peak, text: Buffer.byteLength(problem.batch) };
+    const result = openSync(join(folder, "admission.json"), "w");
+    const { value, reference } = costOfWhole(problem, (piece) => writeFileSync(result, piece));
+    closeSync(result);
+    const peak = process.resourceUsage().maxRSS * 1024;
+    return { thread: value, reference, peak, text: Buffer.byteLength(problem.batch) };
   } finally {
     rmSync(folder, { recursive: true });
   }

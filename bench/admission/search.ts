@@ -1,5 +1,4 @@
 import { decide } from "../../solver/admission/decide/decide.ts";
-import { asking } from "../../solver/admission/program/ask.ts";
 import { readRequests } from "../../solver/admission/program/requests.ts";
 import { type Found, type Part, paired } from "../harness/part.ts";
 import { inTurns } from "../harness/timing.ts";

@@ -1,11 +1,7 @@
-import { type Loaded, judgeWith } from "../../solver/admission/judge.ts";
 import { admissionText } from "@receipts/formats/admission-text.ts";
-import { decide } from "../../solver/admission/decide/decide.ts";
 import type { Question } from "../../solver/admission/decide/question.ts";
+import { judgeWith, type Loaded } from "../../solver/admission/judge.ts";
 import { asking } from "../../solver/admission/program/ask.ts";
-import type { Program } from "../../solver/admission/program/program.ts";
-import { readRequests } from "../../solver/admission/program/requests.ts";
-import { replay } from "../../solver/admission/replay/replay.ts";
 import { resultInParts } from "../../solver/admission/result/result.ts";
 import { searchBoundDefault } from "../../solver/limits.ts";
 import type { Sample } from "../harness/part.ts";
@@ -21,19 +17,22 @@ const referenceRepeats = 100;
  * Takes a batch from its text to the result's, replayed in one order. Returns the milliseconds of this
  * thread, beside those of the greedy loop. Throws when that loop admits another number.
  */
-export function costOfWhole({ loaded, batch }: Problem, write: (piece: string) => unknown = Buffer.byteLength): Sample {
-const done: { question: Question; admitted: number; drift: unknown }[] = [];
-const value = threadTime(() => {
-// Evaluating the initial balances and their limits is part of the cost.
-const fresh = { ...loaded, ask: asking(loaded.program) };
-const judged = judgeWith(fresh, batch, { searchBound: searchBoundDefault, replay: "witness" });
-const batchFile = { path: "batch.json", sha256: "0".repeat(64) };
-const admission = resultInParts(judged, { sources: [], batch: batchFile });
-for (const piece of admissionText(admission)) write(piece);
-const { question, replay } = judged;
-done.push({ question, admitted: admission.admitted.length, drift: replay.drift });
-});
-const [whole] = done;
+export function costOfWhole(
+  { loaded, batch }: Problem,
+  write: (piece: string) => unknown = Buffer.byteLength,
+): Sample {
+  const done: { question: Question; admitted: number; drift: unknown }[] = [];
+  const value = threadTime(() => {
+    // Evaluating the initial balances and their limits is part of the cost.
+    const fresh = { ...loaded, ask: asking(loaded.program) };
+    const judged = judgeWith(fresh, batch, { searchBound: searchBoundDefault, replay: "witness" });
+    const batchFile = { path: "batch.json", sha256: "0".repeat(64) };
+    const admission = resultInParts(judged, { sources: [], batch: batchFile });
+    for (const piece of admissionText(admission)) write(piece);
+    const { question, replay } = judged;
+    done.push({ question, admitted: admission.admitted.length, drift: replay.drift });
+  });
+  const [whole] = done;
   if (whole === undefined || whole.drift !== undefined) throw new Error("the handlers drift");
   const greedy = reference(whole.question);
   const admitted = greedy();

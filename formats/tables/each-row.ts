@@ -1,4 +1,4 @@
-import { cellAt, type Forms, formsOf, type Separator } from "./split-rows.ts";
+import { rowAt, type Separator } from "./split-rows.ts";
 
 /**
  * Gives each row of a text to `take`, split as `splitRows` does, so that a caller keeps no more of a table with a
@@ -10,7 +10,6 @@ export function eachRow(
   separator: Separator,
   take: (cells: readonly string[], row: number) => void,
 ): number | undefined {
-  const forms = formsOf[separator];
   const quoteFrom = nextOf(text, '"');
   const turnFrom = nextOf(text, "\r");
   let at = text.startsWith("\ufeff") ? 1 : 0;
@@ -24,7 +23,7 @@ export function eachRow(
       at = end + 1;
       continue;
     }
-    const split = rowAt(text, at, { forms, separator });
+    const split = rowAt(text, at, separator);
     if (split === undefined) return row;
     take(split.cells, row);
     at = split.next;
@@ -42,19 +41,4 @@ function nextOf(text: string, character: string): (from: number) => number {
     }
     return next;
   };
-}
-
-function rowAt(
-  text: string,
-  start: number,
-  { forms, separator }: { readonly forms: Forms; readonly separator: Separator },
-): { readonly cells: readonly string[]; readonly next: number } | undefined {
-  const cells: string[] = [];
-  for (let at = start; ; ) {
-    const found = cellAt(text, at, forms);
-    if (found === undefined) return undefined;
-    cells.push(found.cell);
-    at = found.next;
-    if (found.end !== separator) return { cells, next: at };
-  }
 }

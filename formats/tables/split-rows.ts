@@ -17,29 +17,41 @@ export type SplitRows =
  * is one too many. With `most`, only so many rows are read.
  */
 export function splitRows(text: string, separator: Separator = ",", most?: number): SplitRows {
-  const rows: string[][] = [];
-  let row: string[] = [];
+  const rows: (readonly string[])[] = [];
   let at = text.startsWith("\ufeff") ? 1 : 0;
-  while (rows.length !== most && (at < text.length || row.length > 0)) {
+  while (rows.length !== most && at < text.length) {
     if (rows.length === rowsMax) return refused("length", rowsMax + 1);
-    const found = cellAt(text, at, formsOf[separator]);
+    const found = rowAt(text, at, separator);
     if (found === undefined) return refused("quote", rows.length + 1);
-    row.push(found.cell);
+    rows.push(found.cells);
     at = found.next;
-    if (found.end === separator) continue;
-    rows.push(row);
-    row = [];
   }
   return { ok: true, value: rows };
+}
+
+/** Reads the row at `start`. Returns undefined if a quote is misplaced or unclosed. */
+export function rowAt(
+  text: string,
+  start: number,
+  separator: Separator,
+): { readonly cells: readonly string[]; readonly next: number } | undefined {
+  const cells: string[] = [];
+  for (let at = start; ; ) {
+    const found = cellAt(text, at, formsOf[separator]);
+    if (found === undefined) return undefined;
+    cells.push(found.cell);
+    at = found.next;
+    if (found.end !== separator) return { cells, next: at };
+  }
 }
 
 function refused(code: "quote" | "length", row: number): SplitRows {
   return { ok: false, problem: { code, row } };
 }
 
-export type Forms = { readonly end: RegExp; readonly bare: RegExp; readonly blanks: RegExp };
+type Forms = { readonly end: RegExp; readonly bare: RegExp; readonly blanks: RegExp };
 
-export const formsOf: Readonly<Record<Separator, Forms>> = {
+const formsOf: Readonly<Record<Separator, Forms>> = {
   ",": { end: /,|\r\n|\r|\n|$/y, bare: /[^",\r\n]*/y, blanks: /[ \t]*/y },
   ";": { end: /;|\r\n|\r|\n|$/y, bare: /[^";\r\n]*/y, blanks: /[ \t]*/y },
   "\t": { end: /\t|\r\n|\r|\n|$/y, bare: /[^"\t\r\n]*/y, blanks: / */y },
@@ -53,7 +65,7 @@ type Cell = {
 };
 
 /** Reads the cell that begins here; undefined where its quotes are not in place. */
-export function cellAt(text: string, at: number, { end, bare, blanks }: Forms): Cell | undefined {
+function cellAt(text: string, at: number, { end, bare, blanks }: Forms): Cell | undefined {
   const start = endOf(blanks, text, at);
   const isQuoted = text[start] === '"';
   const stop = isQuoted ? quotedEnd(text, start) : endOf(bare, text, at);

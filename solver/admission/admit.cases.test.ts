@@ -1,17 +1,16 @@
-import { resultText } from "./cases/demo.testing.ts";
 import { readFileSync } from "node:fs";
 import type { Admission, AdmissionOperation } from "@receipts/formats/admission.ts";
 import { anyAdmissionSchema } from "@receipts/formats/admission.ts";
-import { encodeAdmission } from "@receipts/formats/admission-text.ts";
 import { encodeWith } from "@receipts/formats/encode-with.ts";
 import { describe, expect, test } from "vitest";
 import { compile } from "../bosatsu/compile.ts";
 import { render } from "../bosatsu/report/render.ts";
+import { certify } from "../certificate/certificate.ts";
 import { type Fault, FaultError } from "../program/fault.ts";
 import { caseBatch, caseSources } from "./cases/bosatsu-case.ts";
+import { resultText } from "./cases/demo.testing.ts";
 import { type Answer, type KnownAnswer, readKnownAnswers } from "./cases/known-answers.ts";
 import { judge } from "./judge.ts";
-import { certify } from "../certificate/certificate.ts";
 
 /** Every known answer once more, through a specification and handlers in Bosatsu. */
 
@@ -165,8 +164,8 @@ describe("known answers, through Bosatsu", () => {
         return;
       }
       if (typeof result !== "string") throw new Error(result.message);
-const found: Admission = JSON.parse(result);
-expect(certify(result)).toMatchObject({ ok: true });
+      const found: Admission = JSON.parse(result);
+      expect(certify(result)).toMatchObject({ ok: true });
       expect(answerIn(found)).toEqual(expectedOf(expected));
       expect(found.replay).toMatchObject({
         status: expect.stringMatching("verified|not run"),

@@ -1,5 +1,3 @@
-import { domain, spec, handlers, miniLedger, demoFile, parityLedger as parity } from "./cases/demo.testing.ts";
-import { readFileSync } from "node:fs";
 import {
   type Admission,
   anyAdmissionSchema,
@@ -9,8 +7,17 @@ import { replaySentence } from "@receipts/formats/admission-sentences.ts";
 import { encodeWith } from "@receipts/formats/encode-with.ts";
 import { describe, expect, test } from "vitest";
 import { certify } from "../certificate/certificate.ts";
-import { admitFiles, batchName, edited, type Files, withFile } from "./cases/demo.testing.ts";
-
+import {
+  admitFiles,
+  batchName,
+  edited,
+  type Files,
+  handlers,
+  miniLedger,
+  parityLedger as parity,
+  spec,
+  withFile,
+} from "./cases/demo.testing.ts";
 
 const edit =
   (name: string, from: string, to: string) =>

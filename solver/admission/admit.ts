@@ -2,13 +2,15 @@ import type { AdmissionInParts } from "@receipts/formats/admission-text.ts";
 import { withoutMark } from "@receipts/formats/byte-order-mark.ts";
 import { sha256OfText } from "@receipts/formats/digest.ts";
 import { type CompileOptions, compile } from "../bosatsu/compile.ts";
-import type { Problem } from "../bosatsu/tree/problem.ts";
+import { EvaluationLimit } from "../bosatsu/evaluate/limit.ts";
 import type { Source } from "../bosatsu/tree/source.ts";
 import { type Fault, FaultError } from "../program/fault.ts";
+import { type Findings, findingsOf, oneFinding, tooLarge } from "../program/findings.ts";
 import { isUndecided } from "./decide/question.ts";
-import { type JudgeOptions, judge, withOwn } from "./judge.ts";
-import type { Program } from "./program/program.ts";
 import type { Judged } from "./judge.ts";
+import { type Compiled, type JudgeOptions, judge, withOwn } from "./judge.ts";
+import type { Program } from "./program/program.ts";
+import { Contradiction } from "./replay/replay.ts";
 import { type AdmissionFiles, resultInParts } from "./result/result.ts";
 import type { Tables } from "./tables.ts";
 
@@ -33,68 +35,64 @@ export type Submission = {
 
 export type AdmitOptions = CompileOptions & JudgeOptions;
 
-export type Admitted =
-  | {
-      readonly ok: true;
-      readonly admission: AdmissionInParts;
-      /** Whether every operation is decided and the handlers do as declared. */
-      readonly isClean: boolean;
-      /** What is left out now, as a file for the next batch to carry; none where no queue was given. */
-      readonly deferred: string | undefined;
-      /** The text of the state after the write, where it was asked for. */
-      readonly nextState: string | undefined;
-      /** Lints that did not stop it. */
-      readonly problems: readonly Problem[];
-      readonly texts: ReadonlyMap<string, string>;
-    }
-  | {
-      readonly ok: false;
-      /** What the compiler found. */
-      readonly problems: readonly Problem[];
-      /** What is wrong with a program that compiles, or with the batch. */
-      readonly fault: Fault | undefined;
-      readonly texts: ReadonlyMap<string, string>;
-    };
+export type Admitted = Findings &
+  (
+    | {
+        /** 0: every operation is decided and the replay is clean. 1: something is inconclusive or drifted. */
+        readonly status: 0 | 1;
+        readonly admission: AdmissionInParts;
+        /** The text of the queue for the next batch; undefined unless a queue was given. */
+        readonly deferred: string | undefined;
+        /** The text of the state after the write; undefined unless it was requested. */
+        readonly nextState: string | undefined;
+      }
+    /** 2: nothing could be run. 3: the replay contradicts the decision, which is a bug in the solver. */
+    | { readonly status: 2 | 3; readonly admission?: undefined }
+  );
 
-/**
- * The whole of an admission, in the order it runs: sources become a program, the batch becomes a
- * question in numbers, the question is decided, and the decision is run through the real handlers.
- *
- * Throws a `Contradiction` when the replay shows the decision to be unsafe although the handlers did
- * as declared: that is a fault of ours.
- */
+/** Runs a whole admission: compiles the sources, judges the batch and builds the result. */
 export async function admit(submission: Submission): Promise<Admitted> {
-  const { sources, batch, carried, state, nextState, options } = submission;
+  const { sources, batch, options } = submission;
   options.onStage?.("compile");
   const compilation = compile(sources, options);
-  const { problems, texts } = compilation;
-  if (compilation.failed) return { ok: false, problems, fault: undefined, texts };
+  const refuse = async (fault?: Fault): Promise<Admitted> => ({
+    status: 2,
+    ...(await findingsOf({ ...compilation, ok: false, fault }, batch)),
+  });
+  if (compilation.failed) return refuse();
   try {
-    const compiled = withOwn(compilation, sources);
-    const { state: given, ...files } = await digests(submission);
-    const queue = carried && (await import("./state/queue.ts")).readQueue(carried, given);
-    const { states, readerFor } = await readersOf(submission);
-    const judged = judge(compiled, batch.text, {
-      ...options,
-      carried: queue,
-      readerFor,
-      askWith: states && ((program) => states.askFrom(program, state)),
-    });
-    options.onStage?.("result");
-    const next = nextState && states?.nextStateText(judged.replay.final, nextState);
-    const size = judged.start?.size ?? 0;
-    const admission = resultInParts(judged, {
-      ...files,
-      ...(given === undefined ? {} : { state: { ...given, keys: size } }),
-      ...(submission.isDeclared === true ? { handlers: "none" } : {}),
-    });
-    const deferred = await queue?.textAfter(judged, { given, next });
-    const rest = { deferred, nextState: next, problems, texts };
-    return { ok: true, admission, isClean: isClean(judged), ...rest };
+    const decided = await admitCompiled(withOwn(compilation, sources), submission);
+    return { ...decided, ...(await findingsOf({ ...compilation, ok: true }, batch)) };
   } catch (error) {
-    if (!(error instanceof FaultError)) throw error;
-    return { ok: false, problems, fault: error.fault, texts };
+    if (error instanceof FaultError) return refuse(error.fault);
+    if (error instanceof EvaluationLimit) return { status: 2, ...tooLarge(error) };
+    if (!(error instanceof Contradiction)) throw error;
+    const message = `Internal error in the solver, not in your program: ${error.message}.`;
+    return { status: 3, ...oneFinding("SolverFault", message) };
   }
+}
+
+async function admitCompiled(compiled: Compiled, submission: Submission) {
+  const { batch, carried, state, nextState, options } = submission;
+  const { state: given, ...files } = await digests(submission);
+  const queue = carried && (await import("./state/queue.ts")).readQueue(carried, given);
+  const { states, readerFor } = await readersOf(submission);
+  const judged = judge(compiled, batch.text, {
+    ...options,
+    carried: queue,
+    readerFor,
+    askWith: states && ((program) => states.askFrom(program, state)),
+  });
+  options.onStage?.("result");
+  const next = nextState && states?.nextStateText(judged.replay.final, nextState);
+  const size = judged.start?.size ?? 0;
+  const admission = resultInParts(judged, {
+    ...files,
+    ...(given === undefined ? {} : { state: { ...given, keys: size } }),
+    ...(submission.isDeclared === true ? { handlers: "none" } : {}),
+  });
+  const deferred = await queue?.textAfter(judged, { given, next });
+  return { status: isClean(judged) ? 0 : 1, admission, deferred, nextState: next } as const;
 }
 
 /** What reads a state, and a batch that is no array of JSON, where there is one. */

@@ -1,11 +1,13 @@
-import { domain, spec, handlers, miniLedger as demo } from "./cases/demo.testing.ts";
-import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import {
   admitFiles,
   batchName,
+  miniLedger as demo,
+  domain,
   edited,
   type Files,
+  handlers,
+  spec,
   withFile,
   withoutRule,
 } from "./cases/demo.testing.ts";

@@ -1,17 +1,19 @@
-import { load } from "./judge.ts";
-import { compiled, type Files, withFile, demoFile, domain, miniLedger, parityLedger, resultText } from "./cases/demo.testing.ts";
-import { readFileSync } from "node:fs";
 import type { Admission } from "@receipts/formats/admission.ts";
 import { encodeAdmission } from "@receipts/formats/admission-text.ts";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { compile } from "../bosatsu/compile.ts";
 import { assertLaw } from "../law.testing.ts";
-import { judgeWith, type Loaded } from "./judge.ts";
-import { asking } from "./program/ask.ts";
-import { loadProgram } from "./program/program.ts";
-import { resultOf } from "./result/result.ts";
-
+import {
+  compiled,
+  demoFile,
+  domain,
+  type Files,
+  miniLedger,
+  parityLedger,
+  resultText,
+  withFile,
+} from "./cases/demo.testing.ts";
+import { judgeWith, type Loaded, load } from "./judge.ts";
 
 /** The demo with every balance and limit so many times as large. */
 function loaded(files: Files, factor = 1n): Loaded {
@@ -19,7 +21,6 @@ function loaded(files: Files, factor = 1n): Loaded {
   const text = ledger.text.replaceAll(/\b(200|60|40|150)\b/g, (n) => String(BigInt(n) * factor));
   return load(compiled(withFile(files, domain, text)));
 }
-
 
 function admitted(by: Loaded, batch: string): Admission {
   return JSON.parse(resultText(judgeWith(by, batch, { searchBound: 8 })));

@@ -56,7 +56,7 @@ export function judge(compiled: Compiled, batch: string, options: JudgeOptions):
 
 /** Loads a program once, for callers that judge many batches with it. */
 export function load(compiled: Compiled, options: Partial<JudgeOptions> = {}): Loaded {
-const program = loadProgram(compiled.packages, compiled.own, options);
+  const program = loadProgram(compiled.packages, compiled.own, options);
   const { ask, start } = options.askWith?.(program) ?? {
     ask: askingTouched(program),
     start: undefined,
@@ -67,8 +67,8 @@ const program = loadProgram(compiled.packages, compiled.own, options);
 /** Returns the position of each key. Sums come after the keys and are left out. */
 function placesOf({ keys }: Question): ReadonlyMap<string, number> {
   const places = new Map<string, number>();
-for (const { key, sumOf } of keys) if (sumOf === undefined) places.set(key, places.size);
-return places;
+  for (const { key, sumOf } of keys) if (sumOf === undefined) places.set(key, places.size);
+  return places;
 }
 
 /** A program that was loaded, for who judges many batches by it. */

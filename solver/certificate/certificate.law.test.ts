@@ -1,19 +1,12 @@
-import { type Admission } from "@receipts/formats/admission.ts";
-import { load } from "../admission/judge.ts";
-import { compiled, resultText } from "../admission/cases/demo.testing.ts";
-import { encodeAdmission } from "@receipts/formats/admission-text.ts";
+import type { Admission } from "@receipts/formats/admission.ts";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { judgeWith, type Loaded } from "../admission/judge.ts";
-import { asking } from "../admission/program/ask.ts";
-import { loadProgram } from "../admission/program/program.ts";
-import { resultOf } from "../admission/result/result.ts";
+import { compiled, resultText } from "../admission/cases/demo.testing.ts";
+import { judgeWith, load } from "../admission/judge.ts";
 import { readQueue } from "../admission/state/queue.ts";
-import { compile } from "../bosatsu/compile.ts";
 import { assertLaw } from "../law.testing.ts";
 import { certify } from "./certificate.ts";
 import { ledgers } from "./results.testing.ts";
-
 
 const programs = Object.values(ledgers).map((files) => load(compiled(files)));
 
@@ -28,7 +21,6 @@ const options = fc.record({
   replay: fc.constantFrom("witness" as const, "all" as const),
   searchBound: fc.integer({ min: 2, max: 8 }),
 });
-
 
 test("law: whatever is admitted certifies", () => {
   const seen = new Set<string>();
@@ -58,7 +50,7 @@ test("law: whatever is admitted certifies", () => {
         const fresh = JSON.stringify(all.slice(operations.length));
         const judged = judgeWith(program, fresh, { ...asked, carried });
         const text = resultText(judged);
-const result: Admission = JSON.parse(text);
+        const result: Admission = JSON.parse(text);
         for (const { verdict } of result.operations) seen.add(`${asked.mode} ${verdict}`);
         for (const { searched } of result.components) seen.add(searched ? "searched" : "too large");
         expect(certify(text)).toMatchObject({ ok: true });

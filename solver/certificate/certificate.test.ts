@@ -1,12 +1,4 @@
-import { readFileSync } from "node:fs";
-import { encodeAdmission } from "@receipts/formats/admission-text.ts";
-import { beforeAll, describe, expect, test } from "vitest";
-import { caseBatch, caseSources } from "../admission/cases/bosatsu-case.ts";
-import { type KnownAnswer, readKnownAnswers } from "../admission/cases/known-answers.ts";
-import { judge } from "../admission/judge.ts";
-import { resultOf } from "../admission/result/result.ts";
-import { compile } from "../bosatsu/compile.ts";
-import { FaultError } from "../program/fault.ts";
+import { expect, test } from "vitest";
 import { certify } from "./certificate.ts";
 import { namedResult, onesThen, transfersResult } from "./results.testing.ts";
 import { certifiedText } from "./text.ts";
@@ -55,4 +47,3 @@ test.for([12, 13])("of %i operations, whether every subset is looked at is said"
   const others = count === 12 ? [handlers] : [needed, handlers];
   expect(certified).toMatchObject({ ok: true, rerun: [...shared, ...others] });
 });
-

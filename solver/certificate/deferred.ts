@@ -49,9 +49,7 @@ function checkRefusal(ledger: Ledger, operation: Deferred, at: number, check: Ch
   // What fits by its bounds may still break a property.
   const fitting = fits && path === "search" ? (fitsAfterWrite ?? fits) : fits;
   check(`/operations/${at}/fitsAfterWrite`, fitsAfterWrite, fitting);
-  const earlier = refusals(ledger, operation, (held) => arrivedBefore(ledger, held, at));
-  const isByEarlier = earlier.length > 0 || isByArrival(ledger);
-  const expected = isByEarlier ? earlier : refusals(ledger, operation, (held) => held.length);
+  const expected = boundRefusals(ledger, operation, at);
   const pointer = `/operations/${at}/why`;
   if (expected.length > 0 || path === "escrow") check(pointer, why, expected);
   else checkByProperty(ledger, operation, pointer, check);
@@ -86,8 +84,15 @@ function checkByProperty(
   check(pointer, why, [expected]);
 }
 
-/** Every bound that breaks when the first holders of each key, as many as `prefix` says, are counted. */
-export function refusals(
+/** Returns the bounds that leave an operation out. Later holders count only when earlier ones leave room. */
+export function boundRefusals(ledger: Ledger, operation: Deferred, at: number): readonly unknown[] {
+  const earlier = refusals(ledger, operation, (held) => arrivedBefore(ledger, held, at));
+  const isByEarlier = earlier.length > 0 || isByArrival(ledger);
+  return isByEarlier ? earlier : refusals(ledger, operation, (held) => held.length);
+}
+
+/** Returns every bound that breaks when only the first `prefix(held)` holders of each key count. */
+function refusals(
   { keys }: Ledger,
   operation: AdmissionOperation,
   prefix: (held: Held) => number,

@@ -1,12 +1,10 @@
-import { demoFile as read } from "../admission/cases/demo.testing.ts";
-import { readFileSync } from "node:fs";
 import { type Admission, decodeAdmission } from "@receipts/formats/admission.ts";
 import { sentencesOf } from "@receipts/formats/admission-sentences.ts";
 import { compactSchema, compactText, expanded } from "@receipts/formats/compact.ts";
 import { expect, test } from "vitest";
+import { demoFile as read } from "../admission/cases/demo.testing.ts";
 import { admit } from "../index.ts";
 import { explained } from "./explained.ts";
-
 
 /** Transfers between four accounts, some of them of accounts and amounts that there are not. */
 const many = Array.from({ length: 60 }, (_, at) => ({

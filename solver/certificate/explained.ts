@@ -1,12 +1,7 @@
-import type {
-  Admission,
-  AdmissionOperation,
-  AdmittedIff,
-  BoundWhy,
-} from "@receipts/formats/admission.ts";
-import { fitsAtEnd, refusals } from "./deferred.ts";
+import type { Admission, AdmissionOperation, BoundWhy } from "@receipts/formats/admission.ts";
+import { boundRefusals, fitsAtEnd } from "./deferred.ts";
 import { ledgerOf } from "./ledger.ts";
-import { arrivedBefore, isByArrival, rangeOf } from "./range.ts";
+import { rangeOf } from "./range.ts";
 
 /**
  * An operation with all that is known of it. Where a short result only says that a bound left it out, the reasons
@@ -17,13 +12,10 @@ export function explained(admission: Admission, id: string): AdmissionOperation 
   const operation = admission.operations[at];
   if (operation?.verdict !== "deferred" || operation.why.length > 0) return operation;
   const ledger = ledgerOf(admission, () => undefined);
-  const earlier = refusals(ledger, operation, (held) => arrivedBefore(ledger, held, at));
-  const isByEarlier = earlier.length > 0 || isByArrival(ledger);
-  const why = isByEarlier ? earlier : refusals(ledger, operation, (held) => held.length);
   return {
     ...operation,
-    why: why as BoundWhy[],
-    admittedIff: rangeOf(ledger, operation, at) as AdmittedIff | undefined,
+    why: boundRefusals(ledger, operation, at) as BoundWhy[],
+    admittedIff: rangeOf(ledger, operation, at),
     fitsAfterWrite: operation.effects.every(({ key, delta }) => fitsAtEnd(ledger, key, delta)),
   };
 }

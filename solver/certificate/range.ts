@@ -1,4 +1,4 @@
-import type { AdmissionKey } from "@receipts/formats/admission.ts";
+import type { AdmissionKey, AdmittedIff } from "@receipts/formats/admission.ts";
 import {
   type Decided,
   type Ledger,
@@ -20,7 +20,7 @@ export function isByArrival({ admission: { components, mode } }: Ledger): boolea
  * Within which size, counted against its direction as negative, the operation is admitted; undefined
  * when a property judges it, or its changes have several sizes or none.
  */
-export function rangeOf(ledger: Ledger, operation: Decided, at: number): unknown {
+export function rangeOf(ledger: Ledger, operation: Decided, at: number): AdmittedIff | undefined {
   const { effects, id, path } = operation;
   if (path === "search") return undefined;
   if (new Set(effects.map(({ delta }) => sizeOf(delta))).size !== 1) return undefined;

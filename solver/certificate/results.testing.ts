@@ -1,11 +1,14 @@
-import { spec, domain, handlers, miniLedger, parityLedger, compiled } from "../admission/cases/demo.testing.ts";
-import { readFileSync } from "node:fs";
 import {
   admitFiles,
   batchName,
   carriedName,
+  domain,
   edited,
   type Files,
+  handlers,
+  miniLedger,
+  parityLedger,
+  spec,
   withFile,
   withoutRule,
 } from "../admission/cases/demo.testing.ts";

@@ -1,5 +1,5 @@
+import type { Admission, Drift } from "@receipts/formats/admission.ts";
 import { starvingAge } from "@receipts/formats/batch.ts";
-import { type Admission, type Drift } from "@receipts/formats/admission.ts";
 import { type Check, such, Words, within } from "./claim.ts";
 import type { Ledger, Part } from "./ledger.ts";
 

@@ -1,6 +1,5 @@
 import { expect, test } from "vitest";
-import { admit } from "../admission/admit.ts";
-import { answer } from "../admission/answer.ts";
+import { answer } from "../admission/cases/demo.testing.ts";
 import { certify } from "../certificate/certificate.ts";
 import { readDeclaration } from "./declaration.ts";
 import { programOf } from "./program-of.ts";
@@ -34,13 +33,13 @@ test("operations that are declared as data are decided, explained and certified 
     tables: () => import("../admission/tables.ts"),
     options: { lints: "error", searchBound: 8 },
   } as const;
-  const admitted = await admit(submission);
+  const admitted = await answer(submission);
   expect(admitted).toMatchObject({
-    ok: true,
-    problems: [],
+    status: 0,
+    diagnostics: [],
     nextState: "key,balance\na,5\nb,8\nc,2\n",
   });
-  const { result, text } = await answer(submission, { explain: true });
+  const { result, text } = admitted;
   const document = JSON.parse(result ?? "");
   expect(document).toMatchObject({
     schema: "yichus.admission/2",

@@ -1,9 +1,11 @@
 import type { Files, World } from "@receipts/command-line/world.ts";
+import { type AdmissionInParts, admissionText } from "@receipts/formats/admission-text.ts";
 import type { GivenFile, Submission } from "../admission/admit.ts";
-import { answerInPieces } from "../admission/answer.ts";
+import { admit } from "../admission/admit.ts";
 import type { Mode } from "../admission/decide/decide.ts";
 import type { ReplayOption } from "../admission/replay/orders.ts";
 import type { Source } from "../bosatsu/tree/source.ts";
+import { reportFaults } from "./refusal.ts";
 import { type ReadText, readSources, readText } from "./sources.ts";
 
 type Options = {
@@ -26,39 +28,58 @@ type Options = {
 /** Says which operations can be applied as one write and why not the rest, and gives the exit status. */
 export async function admitBatch(options: Options, world: World): Promise<number> {
   const given = await readGiven(options, world.files);
-  if (Array.isArray(given)) {
-    for (const fault of given) world.error(`${fault}\n`);
-    return 2;
-  }
+  if (Array.isArray(given)) return reportFaults(world, given);
   const { searchBound, mode, replay } = options;
-  const { problems, result, deferred, nextState, text, status } = await answerInPieces(
-    {
-      ...given,
-      nextState: options.nextState,
-      tables: options.tables,
-      options: {
-        lints: options.warn ? "warn" : "error",
-        searchBound,
-        mode,
-        replay,
-        onStage: world.progress,
-      },
+  const admitted = await admit({
+    ...given,
+    nextState: options.nextState,
+    tables: options.tables,
+    options: {
+      lints: options.warn ? "warn" : "error",
+      searchBound,
+      mode,
+      replay,
+      onStage: world.progress,
     },
-    {
-      explain: options.explain,
-      isCompact: options.compact,
-      summary: world.watched && { result: options.result },
-    },
-  );
-  if (problems !== "") world.error(problems);
-  if (result === undefined) return status;
+  });
+  if (admitted.problems !== "") world.error(admitted.problems);
+  if (admitted.admission === undefined) return admitted.status;
+  const { admission, deferred, nextState, status } = admitted;
+  const tables = options.compact === true ? (await options.tables?.())?.tables : undefined;
+  const encode = tables?.compactText ?? admissionText;
   world.write([
-    { path: options.result, text: result },
+    { path: options.result, text: inBlocks(encode(admission)) },
     { path: options.carry, text: deferred ?? "" },
     { path: options.nextState, text: nextState ?? "" },
   ]);
-  for (const piece of options.format === "json" ? result : text) world.out(piece);
+  const printed =
+    options.format === "json" ? encode(admission) : await linesOf(admission, options, world);
+  for (const block of inBlocks(printed)) world.out(block);
   return status;
+}
+
+/** Returns the report for people; a terminal gets only a summary of a large batch. */
+async function linesOf(
+  admission: AdmissionInParts,
+  { explain, result }: Options,
+  { watched }: World,
+): Promise<Iterable<string>> {
+  const { admissionLines, summaryLines } = await import("../admission/result/text.ts");
+  return watched ? summaryLines(admission, explain, result) : admissionLines(admission, explain);
+}
+
+const blockLength = 16_384;
+
+/** Joins short pieces of text, because each write costs a system call. */
+function* inBlocks(pieces: Iterable<string>): Generator<string> {
+  let block = "";
+  for (const piece of pieces) {
+    block += piece;
+    if (block.length < blockLength) continue;
+    yield block;
+    block = "";
+  }
+  yield block;
 }
 
 type Given = Pick<Submission, "sources" | "isDeclared" | "batch" | "carried" | "state">;

@@ -6,6 +6,7 @@ import { render } from "../bosatsu/report/render.ts";
 import { counted } from "../bosatsu/report/suggest.ts";
 import { isLint } from "../bosatsu/tree/problem.ts";
 import type { Source } from "../bosatsu/tree/source.ts";
+import { reportFaults } from "./refusal.ts";
 import { readSources } from "./sources.ts";
 
 type Options = {
@@ -17,10 +18,7 @@ type Options = {
 /** Says everything that is wrong with some packages, and gives the exit status. */
 export function check(options: Options, world: World): 0 | 2 {
   const reading = readSources(world.files, options.paths);
-  if (!reading.ok) {
-    for (const fault of reading.faults) world.error(`${fault}\n`);
-    return 2;
-  }
+  if (!reading.ok) return reportFaults(world, reading.faults);
   const compilation = compile(reading.sources, { lints: options.warn ? "warn" : "error" });
   if (options.format === "json") world.out(diagnosticsText(compilation));
   else reportText(compilation, reading.sources, world);

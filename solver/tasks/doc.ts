@@ -8,6 +8,7 @@ import { didYouMean } from "../bosatsu/report/suggest.ts";
 import { nearNames } from "../bosatsu/resolve/near-names.ts";
 import { shippedPackage } from "../bosatsu/shipped-library.ts";
 import { isLint } from "../bosatsu/tree/problem.ts";
+import { type Refusal, reportFaults } from "./refusal.ts";
 import { readSources } from "./sources.ts";
 
 type Options = {
@@ -31,10 +32,7 @@ export function documentPackages({ what, result, format }: Options, world: World
     ...(paths.length > 0 ? [ofSources(paths, world)] : []),
   ];
   const faults = described.flatMap((it) => (it.ok ? [] : it.faults));
-  if (faults.length > 0) {
-    for (const fault of faults) world.error(`${fault}\n`);
-    return 2;
-  }
+  if (faults.length > 0) return reportFaults(world, faults);
   const packages = described.flatMap((it) => (it.ok ? it.packages : []));
   const text = format === "json" ? asJson(packages) : packages.map(referenceText).join("\n");
   if (result === undefined) world.out(text);
@@ -53,9 +51,7 @@ function asJson(packages: readonly Reference[]): string {
   });
 }
 
-type Described =
-  | { readonly ok: true; readonly packages: readonly Reference[] }
-  | { readonly ok: false; readonly faults: readonly string[] };
+type Described = { readonly ok: true; readonly packages: readonly Reference[] } | Refusal;
 
 function ofLibrary(name: string): Described {
   if (libraryNames().includes(name)) {

@@ -7,7 +7,8 @@ import { valueJson } from "../bosatsu/evaluate/value-json.ts";
 import { valueText } from "../bosatsu/evaluate/value-text.ts";
 import { valueTypes } from "../bosatsu/evaluate/value-types.ts";
 import { ioExternals } from "../program/actions.ts";
-import { type FoundValue, findValue, type Refusal, refuse } from "./find-value.ts";
+import { type FoundValue, findValue } from "./find-value.ts";
+import { type Refusal, refuse, reportFaults } from "./refusal.ts";
 import { readSources } from "./sources.ts";
 
 type Options = {
@@ -23,9 +24,9 @@ type Options = {
 /** Works out a top-level value or an expression, says it, and gives the exit status. */
 export async function evalValue(options: Options, world: World): Promise<0 | 2> {
   const shown = await show(options, world);
-  if (shown.ok) world.out(`${shown.text}\n`);
-  else world.error(shown.faults.map((fault) => `${fault}\n`).join(""));
-  return shown.ok ? 0 : 2;
+  if (!shown.ok) return reportFaults(world, shown.faults);
+  world.out(`${shown.text}\n`);
+  return 0;
 }
 
 type Shown = { readonly ok: true; readonly text: string } | Refusal;

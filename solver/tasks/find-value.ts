@@ -8,6 +8,7 @@ import { nearNames } from "../bosatsu/resolve/near-names.ts";
 import type { CheckedPackage } from "../bosatsu/tree/checked.ts";
 import { isLint } from "../bosatsu/tree/problem.ts";
 import type { Type } from "../bosatsu/tree/type.ts";
+import { type Refusal, refuse } from "./refusal.ts";
 import { readSources } from "./sources.ts";
 
 /** A top-level value of compiled packages. `name` is unique in its package. */
@@ -18,13 +19,6 @@ export type FoundValue = {
   readonly type: Type;
   readonly packages: readonly CheckedPackage[];
 };
-
-/** Why there is no result, a sentence or a message each. */
-export type Refusal = { readonly ok: false; readonly faults: readonly string[] };
-
-export function refuse(...faults: readonly string[]): Refusal {
-  return { ok: false, faults };
-}
 
 /**
  * Compiles what is at the paths and looks for `PACKAGE::name` there, or for the last value of

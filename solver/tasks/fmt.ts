@@ -3,6 +3,7 @@ import { format } from "../bosatsu/format/format.ts";
 import { render } from "../bosatsu/report/render.ts";
 import { counted } from "../bosatsu/report/suggest.ts";
 import { plainSource } from "../bosatsu/tree/source.ts";
+import { reportFaults } from "./refusal.ts";
 import { readSources } from "./sources.ts";
 
 type Options = { readonly paths: readonly string[]; readonly check: boolean };
@@ -12,20 +13,16 @@ type Options = { readonly paths: readonly string[]; readonly check: boolean };
  * parsed none is written. Gives the exit status.
  */
 export function formatSources({ paths, check }: Options, world: World): 0 | 1 | 2 {
-  const { files, out, error, write } = world;
+  const { files, out, write } = world;
   const reading = readSources(files, paths);
-  if (!reading.ok) {
-    for (const fault of reading.faults) error(`${fault}\n`);
-    return 2;
-  }
+  if (!reading.ok) return reportFaults(world, reading.faults);
   const styled = reading.sources.map((source) => ({ source, result: format(source) }));
   const faults = styled.flatMap(({ source, result }) => {
     if (result.ok) return [];
     const { text } = plainSource(source);
     return result.problems.map((problem) => render(problem, text));
   });
-  for (const fault of faults) error(`${fault}\n`);
-  if (faults.length > 0) return 2;
+  if (faults.length > 0) return reportFaults(world, faults);
   const changed = styled.flatMap(({ source: { path, text }, result }) =>
     result.ok && result.text !== text ? [{ path, text: result.text }] : [],
   );

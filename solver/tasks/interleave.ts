@@ -1,5 +1,6 @@
 import type { World } from "@receipts/command-line/world.ts";
 import { answerInquiry } from "../interleaving/answer.ts";
+import { reportFaults } from "./refusal.ts";
 import { readSources, readText } from "./sources.ts";
 
 type Options = {
@@ -14,17 +15,13 @@ type Options = {
 
 /** Says whether properties hold however steps interleave, and gives the exit status. */
 export async function interleave(options: Options, world: World): Promise<number> {
-  const refuse = (faults: readonly string[]): number => {
-    for (const fault of faults) world.error(`${fault}\n`);
-    return 2;
-  };
   const { files } = world;
   const reading = readSources(files, options.paths);
-  if (!reading.ok) return refuse(reading.faults);
+  if (!reading.ok) return reportFaults(world, reading.faults);
   const scenario = readText(files, options.scenario);
-  if (!scenario.ok) return refuse([scenario.fault]);
+  if (!scenario.ok) return reportFaults(world, [scenario.fault]);
   const replay = options.replay === undefined ? undefined : readText(files, options.replay);
-  if (replay !== undefined && !replay.ok) return refuse([replay.fault]);
+  if (replay !== undefined && !replay.ok) return reportFaults(world, [replay.fault]);
   const { problems, result, text, status } = await answerInquiry({
     sources: reading.sources,
     scenario: scenario.source,

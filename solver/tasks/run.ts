@@ -6,7 +6,8 @@ import { libraryExternals } from "../bosatsu/evaluate/externals.ts";
 import { runProg } from "../bosatsu/evaluate/hosts/prog.ts";
 import { EvaluationLimit } from "../bosatsu/evaluate/limit.ts";
 import { neededBy } from "../bosatsu/evaluate/needed.ts";
-import { type FoundValue, findValue, type Refusal, refuse } from "./find-value.ts";
+import { type FoundValue, findValue } from "./find-value.ts";
+import { type Refusal, refuse, reportFaults } from "./refusal.ts";
 
 type Options = {
   readonly value: string;
@@ -18,8 +19,7 @@ type Options = {
 /** Does what a program says, and gives the exit status that it ends with. */
 export function runProgram(options: Options, world: World): number {
   const ran = run(options, world);
-  if (!ran.ok) world.error(ran.faults.map((fault) => `${fault}\n`).join(""));
-  return ran.ok ? ran.status : 2;
+  return ran.ok ? ran.status : reportFaults(world, ran.faults);
 }
 
 type Ran = { readonly ok: true; readonly status: number } | Refusal;

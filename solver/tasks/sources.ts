@@ -1,11 +1,10 @@
 import { filesUnder, normalized } from "@receipts/command-line/files.ts";
 import type { Files } from "@receipts/command-line/world.ts";
 import type { Source } from "../bosatsu/tree/source.ts";
+import type { Refusal } from "./refusal.ts";
 
 /** The sources that a command was given, or why they cannot be read, one sentence each. */
-export type Reading =
-  | { readonly ok: true; readonly sources: readonly Source[] }
-  | { readonly ok: false; readonly faults: readonly string[] };
+export type Reading = { readonly ok: true; readonly sources: readonly Source[] } | Refusal;
 
 /** How a file is called that holds a package. */
 const ending = ".bosatsu";

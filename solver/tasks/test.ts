@@ -16,6 +16,7 @@ import type { Source } from "../bosatsu/tree/source.ts";
 import { ioExternals } from "../program/actions.ts";
 import { diagnosticsText } from "./check.ts";
 import { unfitText } from "./find-value.ts";
+import { reportFaults } from "./refusal.ts";
 import { readSources } from "./sources.ts";
 import { asText, testedOf, toldAsTheyCome, type Waiting } from "./test-report.ts";
 
@@ -31,13 +32,11 @@ type Options = {
 /** Runs the tests of some packages, and gives the exit status. */
 export function runTests(
   { paths, warn, format, result, filter = "" }: Options,
-  { files, out, error, write, progress, watched }: World,
+  world: World,
 ): number {
+  const { files, out, error, write, progress, watched } = world;
   const reading = readSources(files, paths);
-  if (!reading.ok) {
-    for (const fault of reading.faults) error(`${fault}\n`);
-    return 2;
-  }
+  if (!reading.ok) return reportFaults(world, reading.faults);
   progress("compile");
   const compilation = compile(reading.sources, { lints: warn ? "warn" : "error" });
   for (const problem of compilation.problems) {
@@ -48,10 +47,7 @@ export function runTests(
     return 2;
   }
   const unfit = unfitExternals(compilation.packages);
-  if (unfit.length > 0) {
-    error(`${unfitText(unfit)}\n`);
-    return 2;
-  }
+  if (unfit.length > 0) return reportFaults(world, [unfitText(unfit)]);
   progress("test");
   const isWatched = watched !== undefined && format === "text";
   const places = isWatched ? testPlaces() : undefined;

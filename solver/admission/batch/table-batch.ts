@@ -1,4 +1,3 @@
-import { structOf } from "../program/plain-input.ts";
 import type { ExactJson } from "@receipts/formats/exact-json.ts";
 import { eachRow } from "@receipts/formats/tables/each-row.ts";
 import { findHeading } from "@receipts/formats/tables/find-table.ts";
@@ -7,9 +6,9 @@ import type { Source } from "../../bosatsu/tree/source.ts";
 import { readCell } from "../../program/cells.ts";
 import { type FaultError, sourcesFault } from "../../program/fault.ts";
 import { plainName } from "../../program/plain-name.ts";
+import { structOf } from "../program/plain-input.ts";
 import type { Program } from "../program/program.ts";
 import type { BatchReader } from "../program/requests.ts";
-import {  } from "../state/columns.ts";
 
 /** A column of the batch: the operation's own, or a field of its input. */
 type Column = { readonly name: string; readonly plain: string };

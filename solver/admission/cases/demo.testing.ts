@@ -1,12 +1,12 @@
-import { encodeAdmission } from "@receipts/formats/admission-text.ts";
-import { resultInParts } from "../result/result.ts";
-import { type Compiled, type Judged, withOwn } from "../judge.ts";
-import { compile } from "../../bosatsu/compile.ts";
 import { readFileSync } from "node:fs";
+import { encodeAdmission } from "@receipts/formats/admission-text.ts";
+import { compile } from "../../bosatsu/compile.ts";
 import type { Source } from "../../bosatsu/tree/source.ts";
 import type { AdmitOptions } from "../admit.ts";
-import type { Answer } from "../answer.ts";
-import { answer } from "../answer.ts";
+import { admit, type Submission } from "../admit.ts";
+import { type Compiled, type Judged, withOwn } from "../judge.ts";
+import { resultInParts } from "../result/result.ts";
+import { admissionLines } from "../result/text.ts";
 
 /** The demo's files by name, so that a test can change a line of one and see what becomes of it. */
 export type Files = ReadonlyMap<string, string>;
@@ -17,11 +17,13 @@ export const handlers = "ledger_handlers.bosatsu";
 export const batchName = "batch-sample.json";
 
 export function demoFile(path: string): Source {
-const url = new URL(`../../../content/demos/admission/${path}`, import.meta.url);
-return { path, text: readFileSync(url, "utf8") };
+  const url = new URL(`../../../content/demos/admission/${path}`, import.meta.url);
+  return { path, text: readFileSync(url, "utf8") };
 }
 
-export const miniLedger: Files = new Map([domain, spec, handlers, batchName].map((name) => [name, demoFile(name).text]));
+export const miniLedger: Files = new Map(
+  [domain, spec, handlers, batchName].map((name) => [name, demoFile(name).text]),
+);
 
 /** The demo with a property that keeps the balance of D even. */
 export const parityLedger = withFile(miniLedger, spec, demoFile("ledger_parity.spec.bosatsu").text);
@@ -69,34 +71,39 @@ export function admitFiles(
   files: Files,
   lints: "error" | "warn" = "warn",
   options: Pick<AdmitOptions, "mode" | "replay"> & { readonly searchBound?: number } = {},
-): Promise<Answer> {
+) {
   const source = (path: string): Source => ({ path, text: files.get(path) ?? "" });
-  return answer(
-    {
-      sources: sourcesOf(files),
-      batch: source(batchName),
-      ...(files.has(carriedName) ? { carried: source(carriedName) } : {}),
-      options: { lints, searchBound: 8, ...options },
-    },
-    { explain: true },
-  );
+  return answer({
+    sources: sourcesOf(files),
+    batch: source(batchName),
+    ...(files.has(carriedName) ? { carried: source(carriedName) } : {}),
+    options: { lints, searchBound: 8, ...options },
+  });
+}
+
+/** Admits, and adds the texts that `yichus admit --explain` writes and prints. */
+export async function answer(submission: Submission) {
+  const admitted = await admit(submission);
+  const { admission } = admitted;
+  const text = admission === undefined ? "" : [...admissionLines(admission, true)].join("");
+  return { ...admitted, result: admission && encodeAdmission(admission), text };
 }
 
 export function sourcesOf(files: Files): readonly Source[] {
-return [...files].flatMap(([path, text]) => (path.endsWith(".bosatsu") ? [{ path, text }] : []));
+  return [...files].flatMap(([path, text]) => (path.endsWith(".bosatsu") ? [{ path, text }] : []));
 }
 
 /** Compiles the Bosatsu files. Throws on an error, but not on a lint. */
 export function compiled(files: Files): Compiled {
-const sources = sourcesOf(files);
-const compilation = compile(sources, { lints: "warn" });
-if (compilation.failed) throw new Error(JSON.stringify(compilation.problems[0]));
-return withOwn(compilation, sources);
+  const sources = sourcesOf(files);
+  const compilation = compile(sources, { lints: "warn" });
+  if (compilation.failed) throw new Error(JSON.stringify(compilation.problems[0]));
+  return withOwn(compilation, sources);
 }
 
 /** Returns the text of the result, with placeholders for the digests of its files. */
 export function resultText(judged: Judged): string {
-const file = { path: "batch.json", sha256: "0".repeat(64) };
-const carried = judged.operations && file;
-return encodeAdmission(resultInParts(judged, { sources: [], batch: file, carried }));
+  const file = { path: "batch.json", sha256: "0".repeat(64) };
+  const carried = judged.operations && file;
+  return encodeAdmission(resultInParts(judged, { sources: [], batch: file, carried }));
 }

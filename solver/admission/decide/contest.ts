@@ -62,7 +62,8 @@ function wantsOf({ operations }: Question, contested: Contested): Wants {
   return { count, most };
 }
 
-function demandOf(question: Question, { reasons }: Searching): Reservations {
+/** Adds up the debits and credits of all decidable operations, admitted or not. */
+export function demandOf(question: Question, { reasons }: Searching): Reservations {
   const asked = noReservations(question.keys.length);
   for (const [at, { effects }] of question.operations.entries()) {
     if (reasons[at] === undefined) for (const effect of effects) addTo(asked, effect);

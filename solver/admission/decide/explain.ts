@@ -6,12 +6,9 @@ import { limitedSide, roomUnder } from "./escrow.ts";
 import {
   arrivedBefore,
   type Fewest,
-  type FewestOf,
-  type HolderList,
   type Holders,
   rememberedFewest,
   rememberedTotals,
-  type TotalOf,
 } from "./holders.ts";
 import type { Limit, Operation, Question, Side } from "./question.ts";
 import { sideOf, sizeOf } from "./question.ts";
@@ -59,69 +56,49 @@ export type Explain = (at: number) => Refusal;
 /** Explains the operations that were left out; what their explanations share is made once. */
 export function explainer(question: Question, decision: Decision, holders: Holders): Explain {
   const tables = propertyTables(question, decision);
-  const [fewest, totalOf] = [rememberedFewest(), rememberedTotals()];
+  const failingBounds = boundChecker(question, holders);
   return (at) => {
     const operation = question.operations[at];
     if (operation === undefined) throw new RangeError(`no operation ${at}`);
     // Those that came later are blamed only when those that came before leave enough room.
-    const earlier = failingBounds(question, operation, (side, key) => {
-      const list = listOf(holders, side, key);
-      return { list, upTo: arrivedBefore(list, at), fewest, totalOf };
-    });
+    const earlier = failingBounds(operation, at);
     if (earlier.length > 0) return { tag: "bounds", failing: earlier };
-    const all = failingBounds(question, operation, (side, key) => {
-      const list = listOf(holders, side, key);
-      return { list, upTo: list.length, fewest, totalOf };
-    });
+    const all = failingBounds(operation, question.operations.length);
     if (all.length > 0) return { tag: "bounds", failing: all };
     return explainByProperty(question, decision, tables, at);
   };
 }
 
-type Prefix = {
-  readonly list: HolderList;
-  readonly upTo: number;
-  readonly fewest: FewestOf;
-  readonly totalOf: TotalOf;
-};
-
-function listOf(holders: Holders, side: Side, key: number): HolderList {
-  return holders[side][key] ?? [];
-}
-
-/** Every bound that breaks, by footprint, then by declaration. */
-function failingBounds(
-  question: Question,
-  operation: Operation,
-  prefixOf: (side: Side, key: number) => Prefix,
-): readonly BoundRefusal[] {
-  return operation.effects.flatMap(({ key, delta }) => {
-    const side = sideOf(delta);
-    const state = question.keys[key];
-    if (state === undefined) throw new RangeError(`no key ${key}`);
-    const need = sizeOf(delta);
-    const prefix = prefixOf(side, key);
-    const total = prefix.totalOf(prefix.list, prefix.upTo);
-    return state.limits.flatMap((limit) => {
-      if (limitedSide(limit) !== side) return [];
-      const headroom = subtract(roomUnder(state.initial, limit), total);
-      if (need <= headroom) return [];
-      return [{ limit, key, headroom, need, side, ...blame(prefix, total, need, headroom) }];
+/**
+ * Returns a function that lists the bounds an operation breaks, counting only holders that arrived before
+ * position `before`. The list is in footprint order, then in declaration order.
+ */
+function boundChecker(
+  { keys }: Question,
+  holders: Holders,
+): (operation: Operation, before: number) => readonly BoundRefusal[] {
+  const [fewest, totalOf] = [rememberedFewest(), rememberedTotals()];
+  return ({ effects }, before) =>
+    effects.flatMap(({ key, delta }) => {
+      const state = keys[key];
+      if (state === undefined) throw new RangeError(`no key ${key}`);
+      const side = sideOf(delta);
+      const need = sizeOf(delta);
+      const list = holders[side][key] ?? [];
+      const upTo = arrivedBefore(list, before);
+      return state.limits.flatMap((limit) => {
+        if (limitedSide(limit) !== side) return [];
+        const total = totalOf(list, upTo);
+        const headroom = subtract(roomUnder(state.initial, limit), total);
+        if (need <= headroom) return [];
+        const shortfall = subtract(need, headroom);
+        // Amounts are integers, so "more than n" is "at least n + 1".
+        const smallest = fewest(list, upTo, add(subtract(total, shortfall), 1));
+        if (smallest === undefined) throw new Error("the holders do not explain the refusal");
+        const repair = fewest(list, upTo, shortfall);
+        return { limit, key, headroom, need, side, shortfall, upTo, total, smallest, repair };
+      });
     });
-  });
-}
-
-function blame(
-  { list, upTo, fewest }: Prefix,
-  total: Int,
-  need: Int,
-  headroom: Int,
-): Pick<BoundRefusal, "shortfall" | "upTo" | "total" | "smallest" | "repair"> {
-  const shortfall = subtract(need, headroom);
-  // Integers: more than what is left over is at least one more.
-  const smallest = fewest(list, upTo, add(subtract(total, shortfall), 1));
-  if (smallest === undefined) throw new Error("the holders do not explain the refusal");
-  return { shortfall, upTo, total, smallest, repair: fewest(list, upTo, shortfall) };
 }
 
 /** The tables of one component by one of its properties, or by all of them. */

@@ -201,10 +201,12 @@ function changeBy(held: Reservations, { key, delta }: Effect, times: 1 | -1): vo
  * likewise for credits; and of a component only as many as its largest admissible subset has.
  */
 function mostOf(contest: Contest, group: readonly number[]): number {
+  const { componentOf, components } = contest.searching;
+  const touched = new Set(group.flatMap((at) => components[componentOf.get(at) ?? -1] ?? []));
   const excluded = [
     excludedOn(contest, group, "debits"),
     excludedOn(contest, group, "credits"),
-    excludedBySearch(contest, group),
+    excludedBySearch([...touched]),
   ];
   return group.length - Math.max(...excluded);
 }
@@ -238,11 +240,10 @@ export function countSmallest(amounts: readonly Int[], room: Int): number {
   return count;
 }
 
-function excludedBySearch({ searching }: Contest, group: readonly number[]): number {
-  const touched = new Set(group.flatMap((at) => searching.componentOf.get(at) ?? []));
+/** Counts the operations that the largest admissible subsets of these components leave out. */
+export function excludedBySearch(components: Searching["components"]): number {
   let excluded = 0;
-  for (const component of touched) {
-    const { operations = [], searched } = searching.components[component] ?? {};
+  for (const { operations, searched } of components) {
     if (searched === undefined) continue;
     const all = 2 ** operations.length - 1;
     excluded += operations.length - countThings(largestSubset(all, searched.admissible) ?? 0);

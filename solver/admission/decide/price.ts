@@ -9,7 +9,7 @@ import {
 } from "../../orders/subset-table.ts";
 import type { Decision } from "./decide.ts";
 import { addTo, heldOn, noReservations, roomOf } from "./escrow.ts";
-import { countSmallest, maximumOf, type Proof, tabledMax } from "./maximum.ts";
+import { countSmallest, excludedBySearch, maximumOf, type Proof, tabledMax } from "./maximum.ts";
 import {
   type Effect,
   type Operation,
@@ -166,19 +166,9 @@ function mostInOneOrder(
   const excluded = [
     excludedOn(question, operations, "debits"),
     excludedOn(question, operations, "credits"),
-    excludedBySearch(decision),
+    excludedBySearch(decision.components),
   ];
   return operations.length - Math.max(...excluded);
-}
-
-function excludedBySearch({ components }: Decision): number {
-  let excluded = 0;
-  for (const { operations, searched } of components) {
-    if (searched === undefined) continue;
-    const all = 2 ** operations.length - 1;
-    excluded += operations.length - countThings(largestSubset(all, searched.admissible) ?? 0);
-  }
-  return excluded;
 }
 
 /** Each operation is counted at the first key that it debits, or credits: no exclusion counts twice. */

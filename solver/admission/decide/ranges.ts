@@ -1,8 +1,8 @@
 import { add, type Int, subtract } from "../../bosatsu/evaluate/int.ts";
 import { propertiesChangedBy, readersOf } from "./components.ts";
+import { demandOf } from "./contest.ts";
 import type { Decision } from "./decide.ts";
 import {
-  addTo,
   heldOn,
   hold,
   limitedSide,
@@ -20,12 +20,8 @@ export type Range = { readonly low: Int | undefined; readonly high: Int | undefi
  * By key: within which initial balance every order of all decidable operations, those left out
  * included, keeps the key's bounds. Each floor has to bear all debits, each cap all credits.
  */
-export function independentRanges(question: Question, { reasons }: Decision): readonly Range[] {
-  const asked = noReservations(question.keys.length);
-  for (const [at, { effects }] of question.operations.entries()) {
-    if (reasons[at] !== undefined) continue;
-    for (const effect of effects) addTo(asked, effect);
-  }
+export function independentRanges(question: Question, decision: Decision): readonly Range[] {
+  const asked = demandOf(question, decision);
   const room = roomOf(question.keys);
   return question.keys.map(({ initial }, key) => {
     const end = (side: Side): Int | undefined => {
@@ -63,17 +59,14 @@ export function admittedRanges(question: Question, decision: Decision): RangeOf 
   const given = alone ? "the batch" : "the other admitted";
   const held = alone ? noReservations(question.keys.length) : decision.held;
   const roomFor = roomBeside(question, held);
-  const ranges = question.operations.map((operation, at): Range | undefined => {
-    const isSaid = !componentOf.has(at) && isUniform(operation);
+  const ranges = question.operations.map((operation, at): AdmittedRange | undefined => {
+    const hasRange = !componentOf.has(at) && isUniform(operation);
     // An admitted operation does not stand in its own way.
-    const range = isSaid ? roomFor(operation, !alone && admitted[at] === true) : undefined;
+    const range = hasRange ? roomFor(operation, !alone && admitted[at] === true) : undefined;
     if (alone && admitted[at] === true) hold(held, operation);
-    return range;
+    return range && { low: range.low, high: range.high, given };
   });
-  return (at) => {
-    const range = ranges[at];
-    return range === undefined ? undefined : { ...range, given };
-  };
+  return (at) => ranges[at];
 }
 
 /** Which size an operation may have beside what is held; `isHeld` says whether it is held itself. */

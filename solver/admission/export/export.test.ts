@@ -1,11 +1,18 @@
-import { spec, domain, handlers, miniLedger, parityLedger, compiled } from "../cases/demo.testing.ts";
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { compile } from "../../bosatsu/compile.ts";
 import { FaultError } from "../../program/fault.ts";
-import { batchName, edited, type Files, withFile, withoutRule } from "../cases/demo.testing.ts";
-import { judge, withOwn } from "../judge.ts";
+import {
+  batchName,
+  compiled,
+  edited,
+  type Files,
+  miniLedger,
+  parityLedger,
+  withFile,
+  withoutRule,
+} from "../cases/demo.testing.ts";
 import type { Judged } from "../judge.ts";
+import { judge } from "../judge.ts";
 import { tigerBeetleList } from "./tigerbeetle.ts";
 import { tlaModule } from "./tla.ts";
 import { refuseUnlikeTla } from "./tla-syntax.testing.ts";

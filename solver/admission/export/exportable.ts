@@ -1,30 +1,25 @@
-import { FaultError } from "../../program/fault.ts";
+import { sourcesFault } from "../../program/fault.ts";
 import type { Judged } from "../judge.ts";
 
 /** A second tool enumerates what we decide, so it is asked small questions only. */
 const exportMax = 20;
 
-/** Why another tool cannot be asked this question, in a sentence. */
-export function cannotExport(message: string): FaultError {
-  return new FaultError({ at: { tag: "sources" }, message, hint: undefined });
-}
-
 /** Throws a `FaultError` when the question is too large or has no verdict that could be compared. */
 export function refuseUnfit({ question, decision, replay }: Judged): void {
   const { operations, keys } = question;
   if (operations.length > exportMax) {
-    throw cannotExport(
+    throw sourcesFault(
       `${operations.length} operations are too many for another tool to go through: at most ${exportMax}.`,
     );
   }
   if (replay.drift !== undefined) {
-    throw cannotExport("The handlers do other than declared, so there is no verdict to compare.");
+    throw sourcesFault("The handlers do other than declared, so there is no verdict to compare.");
   }
   const open = operations.find((_, at) => decision.reasons[at] !== undefined);
   if (open !== undefined) {
     const isRefused = decision.reasons[operations.indexOf(open)]?.reason === "refused";
     const why = isRefused ? "refused by a rule that the other tool has not" : "inconclusive";
-    throw cannotExport(`${open.id} is ${why}, so there is no verdict to compare.`);
+    throw sourcesFault(`${open.id} is ${why}, so there is no verdict to compare.`);
   }
-  if (keys.length > 1000) throw cannotExport(`${keys.length} keys are too many: at most 1000.`);
+  if (keys.length > 1000) throw sourcesFault(`${keys.length} keys are too many: at most 1000.`);
 }

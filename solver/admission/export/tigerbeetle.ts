@@ -1,9 +1,10 @@
 import { canonicalText } from "@receipts/formats/canonical-json.ts";
 import { add, type Int, subtract } from "../../bosatsu/evaluate/int.ts";
+import { sourcesFault } from "../../program/fault.ts";
 import type { KeyState, Operation, Question } from "../decide/question.ts";
 import { sizeOf } from "../decide/question.ts";
 import type { Judged } from "../judge.ts";
-import { cannotExport, refuseUnfit } from "./exportable.ts";
+import { refuseUnfit } from "./exportable.ts";
 
 /**
  * One batch as accounts and transfers for a ledger of double entry in the manner of TigerBeetle, with
@@ -51,11 +52,11 @@ type Opening = {
 
 function accountOf(state: KeyState, at: number): Account {
   const { key, initial, limits, sumOf } = state;
-  if (sumOf !== undefined) throw cannotExport(`${key} is a sum, which no account is.`);
+  if (sumOf !== undefined) throw sourcesFault(`${key} is a sum, which no account is.`);
   const floors = limits.flatMap(({ kind, limit }) => (kind === "at_least" ? [limit] : []));
   const caps = limits.flatMap(({ kind, limit }) => (kind === "at_most" ? [limit] : []));
   if (floors.length > 1 || caps.length > 1) {
-    throw cannotExport(`${key} has more than one bound of a kind.`);
+    throw sourcesFault(`${key} has more than one bound of a kind.`);
   }
   const [floor] = floors;
   const [cap] = caps;
@@ -88,9 +89,9 @@ function moveOf({ id, touches, effects }: Operation): Move {
     return { source, target: target ?? source, amount: 0 };
   }
   if (first === undefined || second === undefined || first.delta !== subtract(0, second.delta)) {
-    throw cannotExport(`${id} is no transfer from one key to another.`);
+    throw sourcesFault(`${id} is no transfer from one key to another.`);
   }
-  if (effects.length > 2) throw cannotExport(`${id} changes more than two keys.`);
+  if (effects.length > 2) throw sourcesFault(`${id} changes more than two keys.`);
   return first.delta < 0
     ? { source: first.key, target: second.key, amount: second.delta }
     : { source: second.key, target: first.key, amount: first.delta };

@@ -1,9 +1,10 @@
-import { add, type Int, subtract } from "../../bosatsu/evaluate/int.ts";
-import { heldOn } from "../decide/escrow.ts";
-import { type Side, sideOf, sizeOf } from "../decide/question.ts";
-import { witnessOrder } from "../replay/orders.ts";
+import { add, type Int } from "../../bosatsu/evaluate/int.ts";
+import { sourcesFault } from "../../program/fault.ts";
+import { fits, roomOf } from "../decide/escrow.ts";
+import { type Operation, sizeOf } from "../decide/question.ts";
 import type { Judged } from "../judge.ts";
-import { cannotExport, refuseUnfit } from "./exportable.ts";
+import { witnessOrder } from "../replay/orders.ts";
+import { refuseUnfit } from "./exportable.ts";
 
 /**
  * One decided batch as a TLA+ module, with what a model checker has to find in comments: no order of
@@ -18,9 +19,11 @@ export function tlaModule(judged: Judged, name: string): string {
   refuseLarge(judged);
   const { question, decision } = judged;
   const { keys, operations, properties } = question;
-  const places = (wanted: (at: number) => boolean): string =>
-    setOf(operations.flatMap((_, at) => (wanted(at) ? [String(at + 1)] : [])));
-  const byBounds = places((at) => decision.admitted[at] === false && isRefusedByBounds(judged, at));
+  const places = (wanted: (at: number, operation: Operation) => boolean): string =>
+    setOf(operations.flatMap((operation, at) => (wanted(at, operation) ? [String(at + 1)] : [])));
+  const byBounds = places(
+    (at, operation) => !decision.admitted[at] && !fits(roomOf(keys), decision.held, operation),
+  );
   const order = witnessOrder(decision).map((at) => at + 1);
   return `${[
     `---- MODULE ${name} ----`,
@@ -100,29 +103,16 @@ function allowedIn(
   return [...seen];
 }
 
-function isRefusedByBounds({ question, decision }: Judged, at: number): boolean {
-  const effects = question.operations[at]?.effects ?? [];
-  return effects.some(({ key, delta }) => {
-    const { initial = 0, limits = [] } = question.keys[key] ?? {};
-    const asked = (side: Side): Int =>
-      add(heldOn(decision.held, side, key), sideOf(delta) === side ? sizeOf(delta) : 0);
-    const low = subtract(initial, asked("debits"));
-    const high = add(initial, asked("credits"));
-    return limits.some(({ kind, limit }) => (kind === "at_least" ? low < limit : high > limit));
-  });
-}
-
 function refuseLarge({ question }: Judged): void {
   const max = 2 ** 31 - 1;
-  for (const { key, initial, limits } of question.keys) {
-    const place = question.keys.findIndex((each) => each.key === key);
+  for (const [place, { key, initial, limits }] of question.keys.entries()) {
     const moved = question.operations.flatMap(({ effects }) =>
       effects.filter((effect) => effect.key === place).map(({ delta }) => sizeOf(delta)),
     );
     const most = moved.reduce(add, sizeOf(initial));
     const isLarge = most > max || limits.some(({ limit }) => limit > max || limit < -max);
     if (isLarge)
-      throw cannotExport(`The numbers on ${key} go past 32 bits, which TLC does not have.`);
+      throw sourcesFault(`The numbers on ${key} go past 32 bits, which TLC does not have.`);
   }
 }
 

@@ -1,12 +1,17 @@
-import { domain, handlers, miniLedger, compiled } from "../cases/demo.testing.ts";
-import { readFileSync } from "node:fs";
 import { decodeBatch } from "@receipts/formats/batch.ts";
 import { expect, test } from "vitest";
-import { compile } from "../../bosatsu/compile.ts";
-import { admitFiles, batchName, edited, type Files, withoutRule } from "../cases/demo.testing.ts";
-import { withOwn } from "../judge.ts";
+import {
+  admitFiles,
+  batchName,
+  compiled,
+  domain,
+  edited,
+  type Files,
+  handlers,
+  miniLedger,
+  withoutRule,
+} from "../cases/demo.testing.ts";
 import { type Hunted, hunt } from "./hunt.ts";
-
 
 function huntIn(files: Files, options: { runs?: number; seed?: number } = {}): Hunted {
   return hunt(compiled(files), { runs: 600, seed: 1, searchBound: 8, ...options });

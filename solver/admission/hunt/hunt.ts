@@ -1,12 +1,10 @@
-import { load } from "../judge.ts";
 import type { Drift } from "@receipts/formats/admission.ts";
 import { type ExactJson, exactJsonText } from "@receipts/formats/exact-json.ts";
 import { subtract, toBigInt } from "../../bosatsu/evaluate/int.ts";
 import { type ValueTypes, valueTypes } from "../../bosatsu/evaluate/value-types.ts";
 import { type KeyState, sizeOf } from "../decide/question.ts";
-import { type Compiled, judgeWith } from "../judge.ts";
-import { askingTouched } from "../program/ask-touched.ts";
-import { loadProgram, type Program } from "../program/program.ts";
+import { type Compiled, judgeWith, load } from "../judge.ts";
+import type { Program } from "../program/program.ts";
 import { resultInParts } from "../result/result.ts";
 import { type Chooser, inputOf } from "./inputs.ts";
 import { type Random, randomFrom } from "./random.ts";
@@ -78,9 +76,9 @@ type Hunting = {
 
 function prepare(compiled: Compiled, { searchBound }: HuntOptions): Hunting {
   const loaded = load(compiled);
-const { program, ask } = loaded;
+  const { program, ask } = loaded;
   const types = valueTypes(program.packages, program.evaluation);
-    const { keys } = ask([], searchBound);
+  const { keys } = ask([], searchBound);
   const plain: Chooser = { integer: () => 0n, text: () => keys[0]?.key ?? "", below: () => 0 };
   const canHunt = (name: string): boolean => {
     const handler = program.handlers.get(name);

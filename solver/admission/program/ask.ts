@@ -12,7 +12,7 @@ import type {
   Reason,
 } from "../decide/question.ts";
 import type { Program } from "./program.ts";
-import type { DeclaredOperation, DeclaredProperty, Row, Rule } from "./specification.ts";
+import type { DeclaredOperation, DeclaredProperty, Rule } from "./specification.ts";
 
 /** An operation of the batch with its input as a value of the handler's type. */
 export type Request = { readonly id: string; readonly handler: string; readonly input: Value };
@@ -46,13 +46,12 @@ export function askingAbout(
   isPart = false,
 ): Ask {
   const places = new Map([...initial.keys()].map((key, place) => [key, place]));
-  const barred = barredBy(program);
   const keys = [...keyStates(program, initial, isPart), ...sumStates(program, initial, places)];
   const sums = sumsByKey(keys);
   const properties = program.specification.properties.map((property) =>
     propertyOf(program, property, places),
   );
-  const declared = declaredBy(program, barred);
+  const declared = declaredBy(program);
   return (requests, searchBound) => ({
     keys,
     properties,
@@ -211,36 +210,21 @@ function propertyOf(
   };
 }
 
-/** What keeps an operation of a name from being decided, whatever its input. */
-type Barred = (name: string, rows: readonly Row[]) => Reason | undefined;
-
-function barredBy({ specification, writers, handlers }: Program): Barred {
-  const rowsOf = (name: string): readonly Row[] => specification.operations.get(name)?.rows ?? [];
-  const unclassified = [...handlers.keys()].find(
-    (name) => writers.has(name) && rowsOf(name).length === 0,
-  );
-  return (name, rows) => {
-    if (unclassified !== undefined)
-      return { reason: "unclassified write", operation: unclassified };
-    if (rows.length === 0 || writers.has(name)) return undefined;
-    return { reason: "no implementing write", operation: name };
-  };
-}
-
 /** What is declared of a handler's operations, whatever their input. */
 type Declared = DeclaredOperation & { readonly barred: Reason | undefined };
 
-function declaredBy(
-  { specification, handlers }: Program,
-  barred: Barred,
-): ReadonlyMap<string, Declared> {
+function declaredBy({ specification, handlers, writers }: Program): ReadonlyMap<string, Declared> {
   const names = [...handlers.keys()];
-  return new Map(
-    names.map((name) => {
-      const { rules, rows } = specification.operations.get(name) ?? undeclared;
-      return [name, { rules, rows, barred: barred(name, rows) }];
-    }),
-  );
+  const declared = (name: string) => specification.operations.get(name) ?? undeclared;
+  const hasRows = (name: string) => declared(name).rows.length > 0;
+  const unclassified = names.find((name) => writers.has(name) && !hasRows(name));
+  const barred = (name: string): Reason | undefined => {
+    if (unclassified !== undefined)
+      return { reason: "unclassified write", operation: unclassified };
+    if (!hasRows(name) || writers.has(name)) return undefined;
+    return { reason: "no implementing write", operation: name };
+  };
+  return new Map(names.map((name) => [name, { ...declared(name), barred: barred(name) }]));
 }
 
 const undeclared: Declared = { rules: [], rows: [], barred: undefined };

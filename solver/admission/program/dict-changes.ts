@@ -41,23 +41,6 @@ function asKey(key: Value): string {
   return key;
 }
 
-type Branch = {
-  readonly key: string;
-  readonly value: Value;
-  readonly left: Data;
-  readonly right: Data;
-};
-
-function branchOf(tree: Data): Branch | undefined {
-  if (tree[0] === 0) return undefined;
-  return {
-    key: asKey(fieldIn(tree, 2)),
-    value: fieldIn(tree, 3),
-    left: dataIn(fieldIn(tree, 4)),
-    right: dataIn(fieldIn(tree, 5)),
-  };
-}
-
 function compareTrees(before: Data, after: Data, changes: DictChange[]): void {
   if (before === after) return;
   // Two branches with one key; a leaf has none.
@@ -80,16 +63,10 @@ function compareEntries(
   for (const key of old.keys()) if (!now.has(key)) changes.push({ key, entry: undefined });
 }
 
-function entriesIn(tree: Data): ReadonlyMap<string, Value> {
-  const entries = new Map<string, Value>();
-  collect(tree, entries);
-  return entries;
-}
-
-function collect(tree: Data, entries: Map<string, Value>): void {
-  const branch = branchOf(tree);
-  if (branch === undefined) return;
-  collect(branch.left, entries);
-  entries.set(branch.key, branch.value);
-  collect(branch.right, entries);
+function entriesIn(tree: Data, entries = new Map<string, Value>()): ReadonlyMap<string, Value> {
+  const isLeaf = tree[0] === 0;
+  if (isLeaf) return entries;
+  entriesIn(dataIn(tree[4]), entries);
+  entries.set(textIn(tree, 2), fieldIn(tree, 3));
+  return entriesIn(dataIn(tree[5]), entries);
 }

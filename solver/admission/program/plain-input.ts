@@ -3,7 +3,6 @@ import { dataOf, fieldOf } from "../../bosatsu/evaluate/data.ts";
 import { shapeOf, type ValueTypes, type Variant } from "../../bosatsu/evaluate/value-types.ts";
 import type { Type } from "../../bosatsu/tree/type.ts";
 import type { Value } from "../../bosatsu/tree/value.ts";
-import { quoted } from "../../program/quoted.ts";
 import type { Shown } from "../../program/shown-json.ts";
 
 /**
@@ -16,7 +15,7 @@ export type PlainInput = {
   readonly read: (json: ExactJson) => Value | undefined;
   /** What `shownJson` makes of it. */
   readonly shown: (input: Value) => Shown;
-  };
+};
 
 /** `undefined` for any other type. `keep` may answer an equal text that is there already. */
 export function plainInput(
@@ -54,7 +53,7 @@ export function plainInput(
       }
       return shown;
     },
-      };
+  };
 }
 
 /** Returns the constructor of a struct type, and undefined for any other type. */

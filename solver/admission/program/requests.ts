@@ -13,7 +13,7 @@ export type ReadBatch = {
   readonly requests: readonly Request[];
   /** An input as the result shows it: fields in the order of their type, integers as text. */
   readonly shown: (request: Request) => AdmissionOperation["input"];
-    /**
+  /**
    * The operations as they were read; carried ones come first, with their age. Present only when there
    * is a queue of them to be written anew.
    */
@@ -146,12 +146,15 @@ function requestOf(
   return faultAt(`/input${first.pointer}`, first.message);
 }
 
-function shownInput({ handler, input }: Request, { program, types, plain }: Reading): AdmissionOperation["input"] {
-const short = plain.get(handler);
-if (short !== undefined) return short.shown(input);
-const found = program.handlers.get(handler);
-if (found === undefined) throw new RangeError(`no handler ${handler}`);
-return shownJson(input, found.input, types);
+function shownInput(
+  { handler, input }: Request,
+  { program, types, plain }: Reading,
+): AdmissionOperation["input"] {
+  const short = plain.get(handler);
+  if (short !== undefined) return short.shown(input);
+  const found = program.handlers.get(handler);
+  if (found === undefined) throw new RangeError(`no handler ${handler}`);
+  return shownJson(input, found.input, types);
 }
 
 function faultOf({ position, pointer, message }: BatchProblem): Fault {

@@ -1,23 +1,25 @@
-import { load } from "../judge.ts";
-import { compiled, edited, miniLedger, handlers, demoFile, batchName } from "../cases/demo.testing.ts";
-import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { compile } from "../../bosatsu/compile.ts";
+import {
+  batchName,
+  compiled,
+  demoFile,
+  edited,
+  handlers,
+  miniLedger,
+} from "../cases/demo.testing.ts";
 import { type Decision, decide } from "../decide/decide.ts";
 import { noReservations } from "../decide/escrow.ts";
 import type { Operation, Question } from "../decide/question.ts";
-import { asking } from "../program/ask.ts";
-import { loadProgram } from "../program/program.ts";
+import { load } from "../judge.ts";
 import { readRequests } from "../program/requests.ts";
 import { replayOrders } from "./orders.ts";
 import { replay } from "./replay.ts";
 
-
 test("a decision that its own replay contradicts is a fault of ours", () => {
   const unguarded = edited(miniLedger, handlers, "if now.permits(request)", "if True");
-const { program, ask } = load(compiled(unguarded));
-const { requests } = readRequests(demoFile(batchName).text, program);
-const question = ask(requests, 8);
+  const { program, ask } = load(compiled(unguarded));
+  const { requests } = readRequests(demoFile(batchName).text, program);
+  const question = ask(requests, 8);
   const places = new Map(question.keys.map(({ key }, place) => [key, place]));
   const everything: Decision = {
     ...decide(question),

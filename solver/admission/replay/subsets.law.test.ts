@@ -1,14 +1,13 @@
-import { load } from "../judge.ts";
-import { compiled } from "../cases/demo.testing.ts";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { compile } from "../../bosatsu/compile.ts";
 import { add, type Int } from "../../bosatsu/evaluate/int.ts";
 import type { Value } from "../../bosatsu/tree/value.ts";
 import { assertLaw } from "../../law.testing.ts";
+import { compiled } from "../cases/demo.testing.ts";
+import { load } from "../judge.ts";
 import type { World } from "../program/actions.ts";
 import { asking } from "../program/ask.ts";
-import { loadProgram, type Program } from "../program/program.ts";
+import type { Program } from "../program/program.ts";
 import { readRequests } from "../program/requests.ts";
 import { isSameValue } from "./states.ts";
 import { type Replaying, startOf, step } from "./step.ts";

@@ -13,7 +13,10 @@ export function keyEntries(
 ): (key: number) => AdmissionKey {
   const ranges = isDecided ? independentRanges(question, decision) : [];
   const ids = question.operations.map(({ id }) => id);
-  const holding = ({ operation, amount }: Holder) => ({ id: ids[operation] ?? "", amount: String(amount) });
+  const holding = ({ operation, amount }: Holder) => ({
+    id: ids[operation] ?? "",
+    amount: String(amount),
+  });
   return (key) => {
     const state = question.keys[key];
     if (state === undefined) throw new RangeError(`no key ${key}`);

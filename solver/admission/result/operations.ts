@@ -1,13 +1,16 @@
 import type { AdmissionOperation, BoundWhy, PropertyWhy } from "@receipts/formats/admission.ts";
 import { type BoundRefusal, explainer, type Refusal } from "../decide/explain.ts";
-import { type Fewest, type Holder, type Holders, namedMax } from "../decide/holders.ts";
+import { type Fewest, type Holders, namedMax } from "../decide/holders.ts";
 import type { Question, Reason } from "../decide/question.ts";
 import { admittedRanges, fitsAfterWrite } from "../decide/ranges.ts";
 import type { Judged } from "../judge.ts";
 import { ageOf } from "../program/requests.ts";
 
 /** Returns a function that builds one entry of the result's `operations`, with its fields in the schema's order. */
-export function operationEntries(judged: Judged, holders: Holders): (at: number) => AdmissionOperation {
+export function operationEntries(
+  judged: Judged,
+  holders: Holders,
+): (at: number) => AdmissionOperation {
   const { question, decision, requests, shown, operations } = judged;
   const explain = explainer(question, decision, holders);
   const rangeOf = admittedRanges(question, decision);
@@ -27,7 +30,8 @@ export function operationEntries(judged: Judged, holders: Holders): (at: number)
   return (at) => {
     const operation = question.operations[at];
     const request = requests[at];
-    if (operation === undefined || request === undefined) throw new RangeError(`no operation ${at}`);
+    if (operation === undefined || request === undefined)
+      throw new RangeError(`no operation ${at}`);
     const entry = {
       id: operation.id,
       operation: request.handler,
@@ -53,7 +57,8 @@ export function idAt(question: Question, at: number): string {
 /** Returns the verdict of a refused or inconclusive operation, and undefined for any other. */
 function barred({ question, decision, replay: { drift }, start }: Judged, at: number) {
   if (drift !== undefined) {
-    const about = drift.operation === undefined ? {} : { operation: idAt(question, drift.operation) };
+    const about =
+      drift.operation === undefined ? {} : { operation: idAt(question, drift.operation) };
     return { verdict: "inconclusive", reason: "model drift", about } as const;
   }
   const reason = decision.reasons[at];
@@ -100,11 +105,7 @@ function reasonOf(
 }
 
 /** Returns the bounds, or the property, that left an operation out. */
-function whyOf(
-  refusal: Refusal,
-  question: Question,
-  holders: Holders,
-): (BoundWhy | PropertyWhy)[] {
+function whyOf(refusal: Refusal, question: Question, holders: Holders): (BoundWhy | PropertyWhy)[] {
   if (refusal.tag === "bounds") {
     return refusal.failing.map((failing) => boundWhy(failing, question, holders));
   }
@@ -127,7 +128,7 @@ function boundWhy(failing: BoundRefusal, question: Question, holders: Holders): 
   const state = question.keys[key];
   const list = holders[side][key] ?? [];
   const holderId = (at: number): string => idAt(question, list[at]?.operation ?? -1);
-const few = ({ count, members }: Fewest) => ({ count, ids: members?.map(holderId) });
+  const few = ({ count, members }: Fewest) => ({ count, ids: members?.map(holderId) });
   return {
     bound: limit.name,
     key: state?.key ?? "",
@@ -146,7 +147,7 @@ const few = ({ count, members }: Fewest) => ({ count, ids: members?.map(holderId
     repair: repair === undefined ? null : few(repair),
     admissibleIf: {
       depositAtLeast: side === "debits" ? String(shortfall) : undefined,
-withdrawalAtLeast: side === "credits" ? String(shortfall) : undefined,
+      withdrawalAtLeast: side === "credits" ? String(shortfall) : undefined,
       amountAtMost: String(headroom),
     },
   };

@@ -1,31 +1,32 @@
-import { load } from "../judge.ts";
-import { compiled, edited, type Files, spec, handlers, miniLedger, parityLedger, resultText } from "../cases/demo.testing.ts";
-import { readFileSync } from "node:fs";
-import { anyAdmissionSchema, type Admission, type BoundWhy } from "@receipts/formats/admission.ts";
-import { admissionText } from "@receipts/formats/admission-text.ts";
+import { type Admission, anyAdmissionSchema, type BoundWhy } from "@receipts/formats/admission.ts";
 import { encodeWith } from "@receipts/formats/encode-with.ts";
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { compile } from "../../bosatsu/compile.ts";
 import { assertLaw } from "../../law.testing.ts";
-import { judgeWith, type Loaded } from "../judge.ts";
-import { asking } from "../program/ask.ts";
-import { loadProgram } from "../program/program.ts";
-import { resultInParts, resultOf } from "./result.ts";
-
+import {
+  compiled,
+  edited,
+  type Files,
+  handlers,
+  miniLedger,
+  parityLedger,
+  resultText,
+  spec,
+} from "../cases/demo.testing.ts";
+import { judgeWith, type Loaded, load } from "../judge.ts";
 
 /** Loads the demo with one more bound, on a sum of keys. */
 function withSum(files: Files): Loaded {
-const importing = edited(files, spec, "AllKeys,", "AllKeys, SumOf,");
-const bound = 'AtLeast("a-and-b", SumOf(["A", "B"]), _ -> 20)';
-return load(compiled(edited(importing, spec, "bounds: [", `bounds: [${bound},`)));
+  const importing = edited(files, spec, "AllKeys,", "AllKeys, SumOf,");
+  const bound = 'AtLeast("a-and-b", SumOf(["A", "B"]), _ -> 20)';
+  return load(compiled(edited(importing, spec, "bounds: [", `bounds: [${bound},`)));
 }
 
 const debit = "source).sub(amount)";
 const programs = {
-escrow: withSum(miniLedger),
-parity: withSum(parityLedger),
-drifting: withSum(edited(miniLedger, handlers, debit, `${debit}.sub(1)`)),
+  escrow: withSum(miniLedger),
+  parity: withSum(parityLedger),
+  drifting: withSum(edited(miniLedger, handlers, debit, `${debit}.sub(1)`)),
 };
 
 const id = fc.oneof(
@@ -65,7 +66,6 @@ const crowded = fc
     ...after,
   ]);
 
-
 const program = fc.constantFrom("escrow", "parity", "drifting");
 
 const expected = [
@@ -88,16 +88,14 @@ test("law: a result fits its schema and has its fields in the schema's order", (
         transfers.map(({ id: each, ...input }) => ({ id: each, operation: "transfer", input })),
       );
       const result = textFor(name, text);
-const whole: Admission = JSON.parse(result);
+      const whole: Admission = JSON.parse(result);
       for (const operation of whole.operations) {
         seen.add(`${name} ${operation.verdict}`);
         for (const why of operation.verdict === "deferred" ? operation.why : []) {
           if ("bound" in why) seen.add(shapeOf(why));
         }
       }
-      expect(result).toBe(
-        encodeWith(anyAdmissionSchema, whole),
-      );
+      expect(result).toBe(encodeWith(anyAdmissionSchema, whole));
     }),
     { numRuns: 300, reached: () => expect(expected.filter((each) => !seen.has(each))).toEqual([]) },
   );

@@ -1,23 +1,20 @@
-import { starvingAge } from "@receipts/formats/batch.ts";
-import {
-  type Admission,
-  type AdmissionComponent,
-  type AdmissionPrice,
-  type AdmissionReplay,
-  } from "@receipts/formats/admission.ts";
+import type {
+  Admission,
+  AdmissionComponent,
+  AdmissionReplay,
+} from "@receipts/formats/admission.ts";
 import type { AdmissionInParts } from "@receipts/formats/admission-text.ts";
+import { starvingAge } from "@receipts/formats/batch.ts";
 import { positionAt } from "../../bosatsu/tree/source.ts";
 import type { Decision } from "../decide/decide.ts";
 import { noReservations } from "../decide/escrow.ts";
-import { explainer } from "../decide/explain.ts";
 import { holdersOf } from "../decide/holders.ts";
-import { type Price, priceOf } from "../decide/price.ts";
+import { priceOf } from "../decide/price.ts";
 import { isUndecided, type Question } from "../decide/question.ts";
-import { admittedRanges, fitsAfterWrite, independentRanges } from "../decide/ranges.ts";
+import type { Judged } from "../judge.ts";
 import { ageOf } from "../program/requests.ts";
 import type { Drift } from "../replay/drift.ts";
 import { admittedInOrder, witnessOrder } from "../replay/orders.ts";
-import type { Judged } from "../judge.ts";
 import { keyEntries } from "./keys.ts";
 import { idAt, operationEntries } from "./operations.ts";
 
@@ -25,7 +22,6 @@ export type AdmissionFiles = Pick<
   Admission,
   "sources" | "batch" | "carried" | "state" | "handlers"
 >;
-
 
 /**
  * The result as the file shows it; its keys and operations are made each time they are asked for, since
@@ -39,7 +35,7 @@ export function resultInParts(judged: Judged, files: AdmissionFiles): AdmissionI
   const price = drifted || undecided ? null : priceOf(question, decision);
   const admitted = admittedInOrder(decision).map((at) => idAt(question, at));
   const standing = { ...judged, decision };
-const holders = holdersOf(question, decision.admitted);
+  const holders = holdersOf(question, decision.admitted);
   const searched = decision.components.some(({ witness }) => witness !== undefined);
   return {
     schema: isNewer(judged, files) ? "yichus.admission/2" : "yichus.admission/1",
@@ -47,7 +43,7 @@ const holders = holdersOf(question, decision.admitted);
     searchBound: question.searchBound,
     mode: decision.mode,
     keys: lazyList(question.keys.length, keyEntries(standing, holders, !drifted && !undecided)),
-operations: lazyList(question.operations.length, operationEntries(standing, holders)),
+    operations: lazyList(question.operations.length, operationEntries(standing, holders)),
     components: decision.components.map((component) => componentIn(question, component)),
     admitted,
     order: searched ? witnessOrder(decision).map((at) => idAt(question, at)) : "any",
@@ -74,10 +70,6 @@ function isNewer({ decision }: Judged, { state, handlers }: AdmissionFiles): boo
   const isGiven = state !== undefined || handlers !== undefined;
   return isGiven || decision.reasons.some((reason) => reason?.reason === "refused");
 }
-
-
-
-
 
 function lazyList<Item>(count: number, build: (at: number) => Item): Iterable<Item> {
   return {
@@ -134,7 +126,6 @@ function componentIn(
     allOrders: witness === undefined ? null : String(witness.allOrders),
   };
 }
-
 
 function replayIn({ question, requests, replay, texts }: Judged, notRun: boolean): AdmissionReplay {
   const { orders, steps, subsets, drift } = replay;

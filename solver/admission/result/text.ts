@@ -100,9 +100,10 @@ function whole(admission: AdmissionInParts, operations: Iterable<Verdict>): read
 /** Columns as wide as their widest cell; no space at the end of a line. */
 function* table(rows: readonly Row[]): Generator<string> {
   const widths = head.map((title, column) =>
-rows.reduce((width, { cells }) => Math.max(width, cells[column]?.length ?? 0), title.length));
-yield line(head, widths);
-for (const { cells } of rows) yield line(cells, widths);
+    rows.reduce((width, { cells }) => Math.max(width, cells[column]?.length ?? 0), title.length),
+  );
+  yield line(head, widths);
+  for (const { cells } of rows) yield line(cells, widths);
 }
 
 const head = ["id", "operation", "verdict", ""];
@@ -115,7 +116,6 @@ function rowOf(operation: AdmissionOperation): Row {
   const { id, operation: handler, verdict } = operation;
   return { verdict, cells: [id, handler, verdict, remark(operation)] };
 }
-
 
 function line(row: readonly string[], widths: readonly number[]): string {
   const padded = row.map((cell, column) => cell.padEnd(widths[column] ?? 0));

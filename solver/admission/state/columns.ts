@@ -1,7 +1,7 @@
-import { structOf } from "../program/plain-input.ts";
-import { shapeOf, type ValueTypes, type Variant } from "../../bosatsu/evaluate/value-types.ts";
+import { shapeOf, type ValueTypes } from "../../bosatsu/evaluate/value-types.ts";
 import type { Type } from "../../bosatsu/tree/type.ts";
 import { plainName } from "../../program/plain-name.ts";
+import { structOf } from "../program/plain-input.ts";
 
 /** What the columns of a table of balances are for. */
 export type Columns = {
@@ -19,7 +19,6 @@ export function entryType(type: Type, types: ValueTypes): Type | undefined {
   const isByText = shape.tag === "Dict" && shapeOf(shape.key, types).tag === "String";
   return isByText ? shape.value : undefined;
 }
-
 
 /** Columns as they are written where no file says how they are called. */
 export function usualColumns(entry: Type, types: ValueTypes): Columns {

@@ -7,8 +7,8 @@ import {
 import { sha256OfText } from "@receipts/formats/digest.ts";
 import type { Source } from "../../bosatsu/tree/source.ts";
 import { sourcesFault } from "../../program/fault.ts";
-import { ageOf, type Queue } from "../program/requests.ts";
 import type { Judged } from "../judge.ts";
+import { ageOf, type Queue } from "../program/requests.ts";
 
 type StateFile = { readonly path: string; readonly sha256: string };
 

@@ -1,4 +1,3 @@
-import { structOf } from "../program/plain-input.ts";
 import type { ExactJson } from "@receipts/formats/exact-json.ts";
 import { inMessage } from "@receipts/formats/message-text.ts";
 import { eachRow } from "@receipts/formats/tables/each-row.ts";
@@ -12,8 +11,8 @@ import type { Value } from "../../bosatsu/tree/value.ts";
 import { type ReadCell, readCell } from "../../program/cells.ts";
 import { sourcesFault } from "../../program/fault.ts";
 import { plainName } from "../../program/plain-name.ts";
-import { readInt } from "../program/plain-input.ts";
-import { type Columns, columnsOf,  } from "./columns.ts";
+import { readInt, structOf } from "../program/plain-input.ts";
+import { type Columns, columnsOf } from "./columns.ts";
 
 type ReadTable = { readonly state: Value; readonly columns: Columns };
 

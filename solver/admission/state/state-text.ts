@@ -1,4 +1,3 @@
-import { structOf } from "../program/plain-input.ts";
 import type { Separator } from "@receipts/formats/tables/split-rows.ts";
 import { inOrder, isEntries } from "../../bosatsu/evaluate/dict-entries.ts";
 import { valueJson } from "../../bosatsu/evaluate/value-json.ts";
@@ -7,7 +6,8 @@ import type { Type } from "../../bosatsu/tree/type.ts";
 import type { Value } from "../../bosatsu/tree/value.ts";
 import { sourcesFault } from "../../program/fault.ts";
 import { dataIn, fieldIn } from "../../program/values.ts";
-import { type Columns, entryType,  usualColumns } from "./columns.ts";
+import { structOf } from "../program/plain-input.ts";
+import { type Columns, entryType, usualColumns } from "./columns.ts";
 
 /** How a file holds a state. */
 export type StateForm =

@@ -1,8 +1,7 @@
-import { miniLedger, sourcesOf } from "../cases/demo.testing.ts";
-import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { certify } from "../../certificate/certificate.ts";
 import { type Admission, admit, type Refused, type Source } from "../../index.ts";
+import { miniLedger, sourcesOf } from "../cases/demo.testing.ts";
 
 const ledger = sourcesOf(miniLedger);
 

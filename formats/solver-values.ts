@@ -1,0 +1,18 @@
+import * as z from "zod/mini";
+
+/** A domain integer of any size. */
+export const integer = z.string().check(z.regex(/^(0|-?[1-9]\d*)$/, "an integer as decimal text"));
+
+/** How many there are of something. */
+export const count = z.int().check(z.nonnegative());
+
+/** A count of any size, as decimal text. */
+export const bigCount = z
+  .string()
+  .check(z.regex(/^(0|[1-9]\d*)$/, "a whole number as decimal text"));
+
+/** An input file and its digest. */
+export const file = z.strictObject({
+  path: z.string(),
+  sha256: z.string().check(z.regex(/^[0-9a-f]{64}$/, "64 lowercase hex digits")),
+});
