@@ -1,7 +1,7 @@
 import * as z from "zod/mini";
 import { count, integer } from "./solver-values.ts";
 
-// What an admission says of one operation: whether it is admitted, and if not, why and what would help.
+// The schema of one operation in a result: its verdict, the reasons, and what would make it fit.
 
 /** A set of holders: how many, and which ones when they are few enough to be listed. */
 const holders = z.strictObject({ count, ids: z.optional(z.array(z.string())) });
@@ -26,7 +26,7 @@ export const boundWhySchema = z.strictObject({
   smallest: holders,
   /** The fewest of them without which there would be room; `null` when there would be none at all. */
   repair: z.nullable(holders),
-  /** What would do: more at the start (for a cap: less), or a smaller amount. */
+  /** Changes that would make it fit: a higher initial balance (lower, for a cap), or a smaller amount. */
   admissibleIf: z.strictObject({
     depositAtLeast: z.optional(integer),
     withdrawalAtLeast: z.optional(integer),
@@ -39,9 +39,9 @@ export const propertyWhySchema = z.strictObject({
   component: count,
   /** The admitted operations of the component: with them, no order keeps the property. */
   with: z.array(z.string()),
-  /** The fewest of those with which it has no order already. */
+  /** The smallest subset of `with` that already leaves no safe order. */
   smallest: z.optional(holders),
-  /** The fewest of those without which it would have an order; `null` when it has none even alone. */
+  /** The fewest of `with` to remove for a safe order; `null` if no removal helps. */
   repair: z.optional(z.nullable(holders)),
 });
 
@@ -49,7 +49,7 @@ const operation = {
   id: z.string(),
   operation: z.string(),
   input: z.json(),
-  /** For a carried operation: of how many batches before this one it was left out. */
+  /** The number of earlier batches that left this carried operation out. */
   age: z.optional(count),
   footprint: z.array(z.string()),
   effects: z.array(z.strictObject({ key: z.string(), delta: integer })),
@@ -58,9 +58,9 @@ const operation = {
 const path = z.enum(["escrow", "search"]);
 
 /**
- * For an operation whose changes are all of one size, on no property's key: bounds admit it just when
- * that size, counted negative when it runs the other way, is within these. `given` says what else is
- * taken to stay: nothing, the whole batch being decided again; or the other admitted operations.
+ * The range of amounts that the bounds admit; a negative amount moves the other way. Present when all of
+ * an operation's changes have one size and no property reads their keys. `given` names what is held fixed:
+ * the rest of the batch, which is decided again, or the other admitted operations.
  */
 export const admittedIffSchema = z.strictObject({
   amountAtLeast: z.nullable(integer),
@@ -122,7 +122,7 @@ export const newerOperationSchema = z.discriminatedUnion("verdict", [
     ...inconclusive,
     about: z.strictObject({
       ...aboutInconclusive,
-      /** Keys of the state that are written nearly as the one that it lacks. */
+      /** Keys of the state that are spelled almost like the unknown one. */
       near: z.optional(z.array(z.string())),
     }),
   }),

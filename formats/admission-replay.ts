@@ -1,7 +1,7 @@
 import * as z from "zod/mini";
 import { count, integer } from "./solver-values.ts";
 
-// What came of running the admitted operations through the real handlers.
+// The outcome of running the admitted operations through the real handlers.
 
 const drift = {
   /** The operations that had run before, in that order. */
@@ -14,7 +14,7 @@ const drift = {
   /** `null` where the key should not exist, or does not. */
   expected: z.nullable(integer),
   got: z.nullable(integer),
-  /** Of the last write of the step, or of the handler when it wrote nothing. */
+  /** The source position of the step's last write, or of the handler if it wrote nothing. */
   position: z.nullable(
     z.strictObject({
       path: z.string(),

@@ -11,11 +11,11 @@ import type {
 import type { AdmissionInParts } from "./admission-text.ts";
 
 /**
- * An admission in sentences, for a terminal and for a page alike. Names that come from the user are
- * left as they are; whoever shows them as markup escapes them.
+ * Puts an admission into sentences for terminals and pages. Names from the user are not escaped; a caller
+ * that shows them as markup must do that.
  */
 
-/** `5 admitted, 3 deferred, 0 inconclusive` */
+/** Returns a line such as `5 admitted, 3 deferred, 0 inconclusive`. */
 export function countsOf(operations: Iterable<Pick<AdmissionOperation, "verdict">>): string {
   const counts = { admitted: 0, deferred: 0, inconclusive: 0, refused: 0 };
   for (const { verdict } of operations) counts[verdict] += 1;
@@ -23,7 +23,7 @@ export function countsOf(operations: Iterable<Pick<AdmissionOperation, "verdict"
   return `${counts.admitted} admitted, ${counts.deferred} deferred, ${counts.inconclusive} inconclusive${refused}`;
 }
 
-/** Why the operation was not admitted, one sentence each; none for an admitted one. */
+/** Returns sentences that explain why the operation was not admitted; none if it was. */
 export function sentencesOf(
   operation: AdmissionOperation,
   admission: Pick<Admission, "replay">,
@@ -84,7 +84,7 @@ function changeNeeded({ key, admissibleIf }: BoundWhy): string {
     : `with ${admissibleIf.depositAtLeast} more on ${key} at the start`;
 }
 
-/** What the bound sees is the change of its key, which need not be a number of the input. */
+/** Suggests a smaller change of the key. That change need not be a number in the input. */
 function smallerChange({ heldBy, admissibleIf }: BoundWhy): string {
   const most = admissibleIf.amountAtMost;
   if (BigInt(most) <= 0n) return "";
@@ -110,7 +110,7 @@ function propertySentences(
   ];
 }
 
-/** `t4 is admitted only if it takes at most 50 from A.` */
+/** Returns a sentence such as `t4 is admitted only if it takes at most 50 from A.` */
 function rangeSentence({
   id,
   effects,
@@ -130,8 +130,8 @@ function rangeSentence({
 }
 
 /**
- * How large a change may be. What stands below 0 would run the other way, and is not offered: none at all is left
- * where only that would do.
+ * Returns the range's limits as phrases, or undefined if no positive amount fits. Negative amounts move
+ * the other way and are never suggested.
  */
 export function endsOf({
   amountAtLeast,
@@ -147,11 +147,11 @@ export function endsOf({
 type Change = {
   readonly verb: "takes" | "adds" | "moves";
   readonly preposition: "from" | "to";
-  /** None where something is moved between keys. */
+  /** Undefined when an amount moves between keys. */
   readonly key: string | undefined;
 };
 
-/** What an operation does, as its bounds see it. Sums stand after the keys that are in them. */
+/** Describes an operation by its effects. The first effect is on a real key, since sums come last. */
 export function changeOf(effects: AdmissionOperation["effects"]): Change {
   const [first] = effects;
   const isTaken = first?.delta.startsWith("-") === true;
@@ -163,7 +163,7 @@ export function changeOf(effects: AdmissionOperation["effects"]): Change {
     : { verb: "adds", preposition: "to", key: first?.key };
 }
 
-/** What would make the whole batch independent of its order, a sentence for each key that stands in the way. */
+/** Returns a sentence for each key that makes the batch depend on its order. */
 export function independenceSentences({ keys }: Pick<AdmissionInParts, "keys">): readonly string[] {
   return dependences(keys).map(({ key, initial, initialAtLeast, initialAtMost }) => {
     const ends = [
@@ -179,7 +179,7 @@ export function independenceSentences({ keys }: Pick<AdmissionInParts, "keys">):
 export type Dependence = NonNullable<AdmissionKey["independentIff"]> &
   Pick<AdmissionKey, "key" | "initial">;
 
-/** The keys on whose account the whole batch depends on its order, and what each had to start with. */
+/** Returns the keys that make the batch depend on its order, with the initial balances that would not. */
 export function dependences(keys: Iterable<AdmissionKey>): readonly Dependence[] {
   const found: Dependence[] = [];
   for (const { key, initial, independentIff } of keys) {
@@ -216,7 +216,7 @@ function nearOf(near: readonly string[] | undefined): string {
   return near === undefined ? "" : `; the state has ${listed(near)}`;
 }
 
-/** What the replay found, in one sentence. */
+/** Returns what the replay found, in one sentence. */
 export function replaySentence({ status, orders, steps, subsets, drift }: AdmissionReplay): string {
   if (drift !== null) return driftSentence(drift);
   if (status === "not run") return "Nothing was replayed.";

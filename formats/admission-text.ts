@@ -1,25 +1,22 @@
 import type { Admission, AdmissionKey, AdmissionOperation } from "./admission.ts";
 
-/** The admission's one text. */
+/** Returns the canonical text of a result. */
 export function encodeAdmission(admission: AdmissionInParts): string {
   return [...admissionText(admission)].join("");
 }
 
-/** How many keys or operations make one piece of text: longer texts cost more than the pieces. */
+/** Keys or operations per piece of text. Much longer pieces are slower to build. */
 const pieceLength = 64;
 
-/**
- * An admission whose keys and operations are made when it is their turn, since together they may be
- * many.
- */
+/** An admission whose keys and operations are built during iteration, because there may be millions. */
 export type AdmissionInParts = Omit<Admission, "keys" | "operations"> & {
   readonly keys: Iterable<AdmissionKey>;
   readonly operations: Iterable<AdmissionOperation>;
 };
 
 /**
- * The same text in pieces, so that nobody has to hold a large one. The type stands for the schema's
- * check, and whoever makes an admission puts its fields in the schema's order; a test holds it to that.
+ * Yields the text in pieces, so that a large result is never in memory at once. It does not validate: the
+ * caller must build fields in the schema's order, which a test checks. Undefined fields are left out.
  */
 export function* admissionText(admission: AdmissionInParts): Generator<string> {
   const { keys, operations, ...others } = admission;

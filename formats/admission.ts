@@ -29,8 +29,8 @@ export const keySchema = z.strictObject({
   interval: z.strictObject({ low: integer, high: integer }),
   bounds: z.array(bound),
   /**
-   * All operations of the batch that could be decided keep this key's bounds in every order just when
-   * it starts within these; `null` where nothing limits that side.
+   * The range of initial balances for which all decidable operations together keep this key's bounds in
+   * every order; `null` for an unlimited side.
    */
   independentIff: z.optional(
     z.strictObject({ initialAtLeast: z.nullable(integer), initialAtMost: z.nullable(integer) }),
@@ -83,7 +83,7 @@ const after = {
   admitted: z.array(z.string()),
   /** `any` when no admitted operation was searched for; else the order that the write has to follow. */
   order: z.union([z.literal("any"), z.array(z.string())]),
-  /** Of carried operations, those that have now been left out of `starvingAge` batches or more. */
+  /** Carried operations that `starvingAge` or more batches have now left out. */
   starving: z.optional(z.array(z.string())),
   /** Writes needed: one by one, and as one set. */
   rounds: z.strictObject({ serial: count, escrow: count }),
@@ -99,7 +99,7 @@ export const admissionSchema = z.strictObject({
   replay: replaySchema,
 });
 
-/** What a result follows that says more than the first version has fields for. */
+/** Version 2, used only when a result needs a field that version 1 lacks. */
 export const newerAdmissionSchema = z.strictObject({
   schema: z.literal("yichus.admission/2"),
   /** The state that it was decided on, where one was given; `keys` are then those that the batch touches. */

@@ -12,15 +12,15 @@ import { verificationSchema } from "./verification.ts";
 
 const step = {
   title: z.string().min(1),
-  /** What must come of it; anything else is a finding. */
+  /** The expected outcome. Any other outcome is reported. */
   expect: z.enum(["done", "waiting", "parked", "refused"]),
 };
 
-/** Something that is tried on a ledger. */
+/** One action to try on a ledger. */
 export const stepSchema = z.union([
   /** Statements in one transaction, as the application or as the owner. */
   z.strictObject({ ...step, role: z.enum(["app", "owner"]), sql: z.array(z.string()).min(1) }),
-  /** A statement that reads. Its rows are part of what came of it. */
+  /** A query, whose rows become part of the outcome. */
   z.strictObject({ ...step, query: z.string() }),
   /** Lines that the program is asked to make a journal of. */
   z.strictObject({
@@ -34,7 +34,7 @@ export const stepSchema = z.union([
   z.strictObject({ ...step, deliver: idSchema, at: instantSchema }),
 ]);
 
-/** What is tried, one step after the other, on a ledger that has these groups and nothing else. */
+/** Steps to try in order, on a ledger that holds only these groups. */
 export const scriptSchema = z.strictObject({
   schema: z.literal("evenly.script/1"),
   groups: z.array(groupSchema),
@@ -49,12 +49,12 @@ export const attemptSchema = z.strictObject({
   /** Where a transaction was refused: the statement, counted from 1, or its end. */
   at: z.string().nullable(),
   sqlstate: z.string().nullable(),
-  /** In the words of the database where it has spoken, of the program otherwise. */
+  /** The database's message if there is one, otherwise the program's. */
   message: z.string().nullable(),
   rows: z.array(z.record(z.string(), z.string().nullable())),
 });
 
-/** What came of each step, and what is found wrong with the ledger after all of them. */
+/** The outcome of each step, and the verification of the ledger afterwards. */
 export const attemptsSchema = z.strictObject({
   schema: z.literal("evenly.attempts/1"),
   steps: z.array(attemptSchema),
@@ -66,7 +66,6 @@ export type Script = z.output<typeof scriptSchema>;
 export type Attempt = z.output<typeof attemptSchema>;
 export type Attempts = z.output<typeof attemptsSchema>;
 
-/** The one text of what came of a script. */
 export function encodeAttempts(attempts: Attempts): string {
   return canonicalText(z.encode(attemptsSchema, attempts));
 }

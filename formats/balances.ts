@@ -28,7 +28,6 @@ export const balancesSchema = z.strictObject({
 
 export type Balances = z.output<typeof balancesSchema>;
 
-/** The one text of balances. */
 export function encodeBalances(balances: Balances): string {
   return canonicalText(z.encode(balancesSchema, balances));
 }

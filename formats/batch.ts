@@ -16,7 +16,7 @@ export type BatchOperation = {
 export const starvingAge = 3;
 
 export type BatchProblem = {
-  /** `json` when the text is no JSON at all. */
+  /** `json` means a syntax error. */
   readonly code: "json" | "wrong type" | "missing field" | "unknown field" | "duplicate id";
   /** RFC 6901, into the batch. */
   readonly pointer: string;
@@ -37,8 +37,8 @@ export function decodeBatch(text: string): DecodedBatch {
 }
 
 /**
- * The same operation by operation, for who needs none of them for long. The answer is the problem that
- * refuses the whole, whatever was given before it; a text that is no JSON is one from the start.
+ * Passes each operation to `take` and keeps none in memory. Returns the first problem, which invalidates
+ * the operations passed so far. A syntax error takes precedence over other problems.
  */
 export function readBatch(
   text: string,
@@ -76,7 +76,7 @@ function notOperations(json: ExactJson, pointer: string): BatchProblem {
   return problem("wrong type", pointer, `expected an array of operations, found ${nameOf(json)}`);
 }
 
-/** Reads the operations of one list in their order. */
+/** Returns a decoder for the items of one list, which also rejects repeated ids. */
 function operationDecoder(
   pointer: string,
 ): (item: ExactJson, index: number) => BatchOperation | BatchProblem {
@@ -127,7 +127,7 @@ function notAName(pointer: string, value: ExactJson): BatchProblem {
   return problem("wrong type", pointer, `expected a string that is not empty, found ${found}`);
 }
 
-/** What a person calls a piece of JSON. */
+/** Names the kind of a JSON value for a message. */
 function nameOf(value: ExactJson): string {
   if (value === null) return "null";
   if (isJsonArray(value)) return "an array";

@@ -1,23 +1,23 @@
 import type { BenchmarkFigure, BenchmarkTarget } from "./benchmark.ts";
 
-/** A measured amount to three digits, without exponent and without the words of a locale. */
+/** Formats a measurement to three significant digits, without an exponent and independent of locale. */
 export function amountText(amount: number): string {
   const [whole = "", fraction] = plainDigits(amount).split(".");
   const grouped = whole.replaceAll(/\B(?=(\d{3})+$)/g, ",");
   return fraction === undefined ? grouped : `${grouped}.${fraction}`;
 }
 
-/** `128 ms`: the amount in the unit of its figure. */
+/** Formats an amount as in `128 ms`. */
 export function amountIn(unit: string, amount: number): string {
   return `${amountText(amount)} ${unit}`;
 }
 
-/** `0.57×`. */
+/** Formats a ratio as in `0.57×`. */
 export function ratioText(ratio: number): string {
   return `${amountText(ratio)}×`;
 }
 
-/** `≤ 150 ms`, `≥ 0.8×`, `≤ +150 ms` of what may be added to the reference. */
+/** Formats a target as in `≤ 150 ms`, `≥ 0.8×`, or `≤ +150 ms` for an excess over the reference. */
 export function targetText(
   { of, limit }: BenchmarkTarget,
   { better, unit }: { readonly better: BenchmarkFigure["better"]; readonly unit: string },
@@ -27,7 +27,7 @@ export function targetText(
   return `${sign} ${of === "excess" ? "+" : ""}${amount}`;
 }
 
-/** Three significant digits; whole numbers as they are. */
+/** Rounds to three significant digits, but keeps all digits before the point. */
 function plainDigits(amount: number): string {
   if (Number.isInteger(amount) || amount >= 100) return amount.toFixed(0);
   const digits = amount < 1e-4 ? amount.toFixed(6) : amount.toPrecision(3);

@@ -21,10 +21,7 @@ const spreadSchema = z
   .strictObject({ median: amount, low: amount, high: amount })
   .refine(({ median, low, high }) => low <= median && median <= high, "low, median, high in order");
 
-/**
- * What is wanted of a figure: of its ratio to the reference, of its value in its own unit, or of how far
- * its value is above the reference.
- */
+/** A limit on a figure's ratio to the reference, on its value, or on its excess over the reference. */
 const targetSchema = z.strictObject({ of: z.enum(["ratio", "value", "excess"]), limit: amount });
 
 const measuredSchema = z.strictObject({
@@ -33,9 +30,9 @@ const measuredSchema = z.strictObject({
   rounds: z.int().positive(),
   value: spreadSchema,
   reference: spreadSchema,
-  /** Of each round by itself, so that what slows both alike does not show. */
+  /** Computed per round, so that load which slows both sides cancels out. */
   ratio: spreadSchema,
-  /** `null` where nothing is wanted. */
+  /** `null` when there is no target. */
   met: z.boolean().nullable(),
 });
 
@@ -43,11 +40,11 @@ const measuredSchema = z.strictObject({
 export const absenceSchema = z.strictObject({
   status: z.literal("unavailable"),
   why: z.enum(["no-server", "no-pgbench", "no-browser", "quick", "failed"]),
-  /** What a failed measurement said. */
+  /** The error message of a failed measurement. */
   detail: z.string().nullable(),
 });
 
-/** One figure: what was measured, beside what, and what was wanted of it. */
+/** One measurement with its reference and target. */
 const figureSchema = z
   .strictObject({
     id,
@@ -70,7 +67,7 @@ const figureSchema = z
 const seriesSchema = z.strictObject({
   title: words,
   points: z.array(z.strictObject({ at: amount, value: spreadSchema })).min(2),
-  /** The slope on paper with logarithmic axes: 1 is linear, 2 quadratic. */
+  /** The slope on log-log axes: 1 is linear, 2 quadratic. */
   exponent: z.number(),
 });
 
@@ -78,7 +75,7 @@ const curveSchema = z.strictObject({
   id,
   subject: z.enum(benchmarkSubjects),
   title: words,
-  /** What is counted to the right. */
+  /** The label of the x axis. */
   along: words,
   unit: z.enum(["ms", "s", "MB"]),
   series: z.array(seriesSchema).min(1),
@@ -90,7 +87,7 @@ const curveSchema = z.strictObject({
  */
 export const benchmarkSchema = z.strictObject({
   schema: z.literal("receipts.benchmark/1"),
-  /** So that nobody takes it for a result. */
+  /** Marks the document as not reproducible. */
   volatile: z.literal(true),
   startedOn: instant,
   finishedOn: instant,
@@ -106,9 +103,9 @@ export const benchmarkSchema = z.strictObject({
     /** `null` where there is no server to measure on. */
     postgres: z.string().nullable(),
   }),
-  /** Processes that wanted to run, averaged over the minute before and the last one. */
+  /** The one-minute load average before and after the run. */
   load: z.strictObject({ before: z.number().nonnegative(), after: z.number().nonnegative() }),
-  /** Asked for; what takes long has fewer. */
+  /** The requested number of rounds; slow parts run fewer. */
   rounds: z.int().positive(),
   quick: z.boolean(),
   figures: z.array(figureSchema).refine(haveOwnIds, "every figure has an id of its own"),
@@ -124,7 +121,7 @@ export type BenchmarkSpread = z.infer<typeof spreadSchema>;
 export type BenchmarkTarget = z.infer<typeof targetSchema>;
 export type BenchmarkAbsence = z.infer<typeof absenceSchema>;
 
-/** Whether a median reaches its target; `null` when there is none. */
+/** Returns whether a median reaches its target; `null` when there is none. */
 export function isMet(
   measured: Pick<BenchmarkMeasured, "value" | "reference" | "ratio">,
   better: "less" | "more",
@@ -149,7 +146,7 @@ function wantedOf(
   }
 }
 
-/** How many targets are met, how many are not, and how many could not be measured. */
+/** Returns how many targets are met, how many are not, and how many could not be measured. */
 export function targetTally(figures: readonly BenchmarkFigure[]): {
   readonly met: number;
   readonly missed: number;
@@ -162,7 +159,7 @@ export function targetTally(figures: readonly BenchmarkFigure[]): {
   return { met: count(true), missed: count(false), absent };
 }
 
-/** The text of a measurement. Throws an error that names the field when it is none. */
+/** Returns a measurement's text. Throws an error that names an invalid field. */
 export function encodeBenchmark(benchmark: Benchmark): string {
   return `${JSON.stringify(benchmarkSchema.parse(benchmark), null, 2)}\n`;
 }

@@ -65,7 +65,7 @@ export const bookSchema = z.strictObject({
   groups: z.array(bookGroupSchema),
 });
 
-/** The same as `evenly.book/1` has it, for books without a journal of a later kind. */
+/** A journal in `evenly.book/1`, which lacks the later kinds. */
 const firstJournalSchema = bookJournalSchema.extend({
   kind: firstJournalKindSchema,
   postings: z.array(bookPostingSchema.extend({ kind: firstPostingKindSchema })),
@@ -78,7 +78,7 @@ export const firstBookSchema = bookSchema.extend({
 
 const anyBookSchema = bookSchema.extend({ schema: z.enum(["evenly.book/1", "evenly.book/2"]) });
 
-/** The version of a book that has these journals: the first, while that can tell them all. */
+/** Returns the oldest schema version that can hold these journals. */
 export function bookVersion(journals: readonly BookJournal[]): Book["schema"] {
   return journals.every((journal) => firstJournalKindSchema.safeParse(journal.kind).success)
     ? "evenly.book/1"
@@ -89,12 +89,11 @@ export type Book = z.output<typeof anyBookSchema>;
 export type BookGroup = z.output<typeof bookGroupSchema>;
 export type BookJournal = z.output<typeof bookJournalSchema>;
 
-/** The one text of a book. */
 export function encodeBook(book: Book): string {
   return canonicalText(z.encode(anyBookSchema, book));
 }
 
-/** Reads the text of a book. Throws where it is none. */
+/** Reads the text of a book. Throws if it is invalid. */
 export function decodeBook(text: string): Book {
   return z.decode(anyBookSchema, JSON.parse(text));
 }

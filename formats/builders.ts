@@ -9,7 +9,7 @@ const builderSchema = z.strictObject({
   node: z.string(),
   /** The page that shows its log; `null` outside of a workflow. */
   log: z.string().nullable(),
-  /** What it said of each row, in the manifest's order: `good` is byte for byte the accepted result. */
+  /** The verdict on each row, in the manifest's order: `good` is byte for byte the accepted result. */
   runs: z.array(
     z.strictObject({
       id: z.string(),
@@ -19,8 +19,8 @@ const builderSchema = z.strictObject({
 });
 
 /**
- * What machines of different kinds said of the same manifest, each by itself. The first one has built the
- * site. Of one build alone, since the machines are.
+ * The independent verdicts of different machines on one manifest. The first machine built the site. This
+ * document differs from build to build.
  */
 export const buildersSchema = z.strictObject({
   schema: z.literal("receipts.builders/1"),
@@ -32,7 +32,6 @@ export const buildersSchema = z.strictObject({
 export type Builders = z.infer<typeof buildersSchema>;
 export type Builder = z.infer<typeof builderSchema>;
 
-/** Their one text. */
 export function encodeBuilders(builders: Builders): string {
   return encodeWith(buildersSchema, builders);
 }

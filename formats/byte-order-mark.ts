@@ -1,6 +1,6 @@
 /**
- * Returns the text without the byte order mark that some editors, spreadsheets and shells put first. What
- * reads a text says so here, and digests stay those of the file.
+ * Removes the byte order mark that some editors, spreadsheets and shells write. Parsers call this
+ * themselves, so digests still cover the file as it is.
  */
 export function withoutMark(text: string): string {
   return text.startsWith("\uFEFF") ? text.slice(1) : text;

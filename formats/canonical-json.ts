@@ -8,7 +8,7 @@ export type Json =
   | { readonly [key: string]: Json };
 
 /**
- * The one text of a value: keys in the order the value has them (schemas build them in field order),
+ * Returns the canonical text of a value: keys in the order the value has them (schemas build them in field order),
  * two-space indent, LF, one final newline.
  *
  * Throws on what would not survive: a number that is not a safe integer, `-0`, `undefined`, and an

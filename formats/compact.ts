@@ -11,8 +11,8 @@ import { count, integer } from "./solver-values.ts";
 const whole = newerAdmissionSchema.shape;
 
 /**
- * An admission that is about as long as its batch: what was decided, and the numbers that it was decided by. Inputs
- * are in the batch. Why an operation was left out by a bound follows from these, and is worked out when it is asked.
+ * A result about as long as its batch: the verdicts and the numbers behind them. It omits inputs, and the
+ * explanations for bounds, which `yichus explain` recomputes.
  */
 export const compactSchema = z.strictObject({
   schema: z.literal("yichus.compact/1"),
@@ -23,9 +23,9 @@ export const compactSchema = z.strictObject({
   carried: whole.carried,
   searchBound: whole.searchBound,
   mode: whole.mode,
-  /** Name, kind and limit of each bound that differs. */
+  /** Name, kind and limit of each distinct bound. */
   bounds: z.array(z.tuple([z.string(), z.enum(["at_least", "at_most"]), integer])),
-  /** Name, balance at the start and bounds, by their place; then the keys that a sum adds up, by their place. */
+  /** Name, initial balance, indexes into `bounds` and, for a sum, the indexes of its keys. */
   keys: z.array(
     z.union([
       z.tuple([z.string(), integer, z.array(count)]),
@@ -37,8 +37,8 @@ export const compactSchema = z.strictObject({
   price: whole.price,
   replay: whole.replay,
   /**
-   * Id and verdict: 1 admitted, 0 left out by a bound, else what the whole result says of it; then each key that
-   * changes, by its place, and by how much.
+   * Id, verdict, then pairs of key index and change. The verdict is 1 for admitted, 0 for left out by a
+   * bound, and otherwise the entry of the full result.
    */
   operations: z.array(
     z.tuple(
@@ -50,7 +50,7 @@ export const compactSchema = z.strictObject({
 
 export type Compact = z.infer<typeof compactSchema>;
 
-/** The text of the short form, an operation a line, in pieces. */
+/** Yields the compact form in pieces, one operation per line. */
 export function* compactText(admission: AdmissionInParts): Generator<string> {
   const { state, handlers, sources, batch, carried, searchBound, mode } = admission;
   const { components, order, price, replay } = admission;
@@ -79,7 +79,7 @@ function verdictOf(operation: AdmissionOperation): unknown {
   return said;
 }
 
-/** Keys share few bounds, so each stands once. */
+/** Lists each distinct bound once, and lets keys refer to bounds by index. */
 function numbered(keys: Iterable<AdmissionKey>): Pick<Compact, "bounds" | "keys"> {
   const bounds: Compact["bounds"] = [];
   const numbers = new Map<string, number>();
@@ -99,7 +99,7 @@ function numbered(keys: Iterable<AdmissionKey>): Pick<Compact, "bounds" | "keys"
   return { bounds, keys: short };
 }
 
-/** The admission as far as the short form tells it: no inputs, and why without what follows from the numbers. */
+/** Expands a compact result. Inputs are null, and operations left out by a bound have an empty `why`. */
 export function expanded(compact: Compact): Admission {
   const { schema: _, bounds, keys, operations, ...others } = compact;
   const names = keys.map(([key]) => key);
@@ -127,7 +127,7 @@ export function expanded(compact: Compact): Admission {
   };
 }
 
-/** Keys with those who hold what they have, which is what was admitted. */
+/** Rebuilds the keys with the debits and credits of the admitted operations. */
 function keysWith(
   admitted: readonly AdmissionOperation[],
   { bounds, keys, names }: Pick<Compact, "bounds" | "keys"> & { readonly names: readonly string[] },

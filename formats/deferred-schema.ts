@@ -9,7 +9,7 @@ const operations = z.array(
     id: z.string(),
     operation: z.string(),
     input: z.json(),
-    /** In how many batches it was left out so far. */
+    /** The number of batches that have left it out. */
     age: z.int().min(1).max(1_000_000_000),
   }),
 );
@@ -21,7 +21,7 @@ export const deferredSchema = z.strictObject({
 
 const digest = z.string().regex(/^[0-9a-f]{64}$/);
 
-/** What it follows with `--state`. */
+/** The version written with `--state`. */
 export const deferredOfStateSchema = z.strictObject({
   schema: z.literal("yichus.deferred/2"),
   /** `next`: the state that the last write has left. `spent`: the one that it started from. */

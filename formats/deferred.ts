@@ -6,13 +6,13 @@ import { type ExactJson, exactJsonText, isJsonArray, readExactJson } from "./exa
  * file of schema `yichus.deferred/1`: the operations as in a batch, each with its `age`.
  */
 export type Deferred = BatchOperation & {
-  /** Of how many batches it has been left out so far. */
+  /** The number of batches that have left it out. */
   readonly age: number;
 };
 
 /**
- * Which state the operations wait for. After a write whose state went into a file: the digest of that file. Else
- * that of the state which they were left out of, which is no longer the one after the write.
+ * The state that the queue belongs to. `next` is the digest of the state after the last write, if that was
+ * saved. Otherwise `spent` is the digest of the state before it, which must not be used again.
  */
 export type QueueState = { readonly next: string } | { readonly spent: string };
 
@@ -28,7 +28,7 @@ export type DecodedDeferred =
 const schema = "yichus.deferred/1";
 const schemaWithState = "yichus.deferred/2";
 
-/** The file's one text; of the second version of its schema where it belongs to a state. */
+/** Returns the queue's text, in schema version 2 if it belongs to a state. */
 export function encodeDeferred(operations: readonly Deferred[], state?: QueueState): string {
   const items = operations.map(
     ({ id, operation, input, age }) =>
@@ -86,7 +86,7 @@ function decodeItems(items: ExactJson): DecodedDeferred {
   for (const [at, item] of (isJsonArray(items) ? items : []).entries()) {
     const age = item instanceof Map ? item.get("age") : undefined;
     if (!(item instanceof Map) || typeof age !== "bigint" || age < 1n || age > 1_000_000_000n) {
-      return refuse(`/operations/${at}/age`, "expected in how many batches it was left out");
+      return refuse(`/operations/${at}/age`, "expected the number of batches that left it out");
     }
     ages.push(Number(age));
     operations.push(new Map([...item].filter(([key]) => key !== "age")));

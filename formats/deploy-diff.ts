@@ -16,10 +16,7 @@ const changeSchema = z.strictObject({
   differing: z.int().nonnegative(),
 });
 
-/**
- * What changed since the deploy before this one. Of this build alone: another build of the same sources
- * may follow another deploy.
- */
+/** The changes since the previous deploy. Two builds of the same sources may differ here. */
 export const deployDiffSchema = z.strictObject({
   schema: z.literal("receipts.diff/1"),
   volatile: z.literal(true),
@@ -40,7 +37,6 @@ export const deployDiffSchema = z.strictObject({
 export type DeployDiff = z.infer<typeof deployDiffSchema>;
 export type RowChange = z.infer<typeof changeSchema>;
 
-/** The one text of a diff. */
 export function encodeDeployDiff(diff: DeployDiff): string {
   return encodeWith(deployDiffSchema, diff);
 }
@@ -70,7 +66,7 @@ export function decodeDeployedManifest(text: string): DeployedManifest {
   return deployedManifestSchema.parse(JSON.parse(text));
 }
 
-/** The rows that differ between two manifests, by id; `unchanged` counts the others. */
+/** Returns the rows that differ between two manifests, by id; `unchanged` counts the others. */
 export function changedRows(
   before: DeployedManifest | Manifest | undefined,
   after: Manifest,

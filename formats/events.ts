@@ -11,7 +11,7 @@ import {
 } from "./ledger-values.ts";
 import { wholeSchema } from "./minor.ts";
 
-/** What people call a thing: one line, not empty. Half a character could not be stored. */
+/** A name or title: one non-empty line. Lone surrogates are refused because they cannot be stored. */
 export const labelSchema = textMatching(
   /^(?!\s)[^\p{Cc}\p{Cs}]{1,200}(?<!\s)$/u,
   "one line of 1 to 200 characters without spaces at its ends",
@@ -48,7 +48,7 @@ const adjustedSplit = z.strictObject({
   adjustments: z.array(memberAmountSchema),
 });
 
-/** As `evenly.events/1` has it: the same members bear what does not divide, every time. */
+/** A split in `evenly.events/1`, where the same members always get the remainder. */
 const firstSplitSchema = z.discriminatedUnion("mode", [
   equalSplit,
   exactSplit,
@@ -58,8 +58,8 @@ const firstSplitSchema = z.discriminatedUnion("mode", [
 ]);
 
 /**
- * Who bears what does not divide. With this mark members take turns, decided by the id of the expense. A
- * ledger computes splits again whenever it is made anew, so what was written without the mark keeps its rule.
+ * With this mark, members take turns at the remainder, chosen by the expense's id. A rebuilt ledger
+ * recomputes its splits, so events without the mark must keep the older rule.
  */
 const turns = { remainder: z.literal("in_turns").optional() };
 
@@ -80,7 +80,7 @@ const fact = { id: idSchema, at: instantSchema, group: idSchema };
 const expenseContent = {
   date: dateSchema,
   title: labelSchema,
-  /** Negative for a refund: who paid gets money back, and so does who used. */
+  /** Negative for a refund, which reverses both the payments and the shares. */
   total: moneySchema,
   paidBy: z.array(memberAmountSchema).min(1),
   split: firstSplitSchema,
@@ -150,7 +150,7 @@ export const writeOffReversedSchema = z.strictObject({
 
 /**
  * `from` hands `amount` to `to` and gets its worth in another currency back, at a rate that they name. A debt
- * turns into one in the other currency in the same way: who owes hands over what is owed.
+ * turns into one in the other currency in the same way: the debtor hands over what is owed.
  */
 export const exchangeRecordedSchema = z.strictObject({
   type: z.literal("exchange.recorded"),
@@ -173,7 +173,7 @@ export const exchangeReversedSchema = z.strictObject({
   exchange: idSchema,
 });
 
-/** What `evenly.events/1` can tell. */
+/** The events of `evenly.events/1`. */
 export const firstEventSchema = z.discriminatedUnion("type", [
   firstExpenseCreatedSchema,
   firstExpenseAmendedSchema,
@@ -213,13 +213,13 @@ export const firstEventsSchema = z.strictObject({
   events: z.array(firstEventSchema),
 });
 
-/** The same with all that can be told today: turns, exchanges, and a debt that is owed again. */
+/** Version 2 adds remainders in turns, exchanges, and reversed write-offs. */
 export const eventsSchema = firstEventsSchema.extend({
   schema: z.literal("evenly.events/2"),
   events: z.array(eventSchema),
 });
 
-/** Either version: what writes it, and what a program that took one in has. */
+/** Either version, for encoding and for files that were already validated. */
 const anyEventsSchema = eventsSchema.extend({
   schema: z.enum(["evenly.events/1", "evenly.events/2"]),
 });
@@ -238,7 +238,6 @@ export type Event = z.output<typeof eventSchema>;
 export type Group = z.output<typeof groupSchema>;
 export type Events = z.output<typeof anyEventsSchema>;
 
-/** The one text of an events file. */
 export function encodeEvents(events: Events): string {
   return canonicalText(z.encode(anyEventsSchema, events));
 }

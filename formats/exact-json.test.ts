@@ -40,7 +40,7 @@ test("keys keep their order, and none is special", () => {
 
 describe("refusals", () => {
   const rows = [
-    ['{"a": 1, "a": 2}', '1:10 the key "a" stands here twice'],
+    ['{"a": 1, "a": 2}', '1:10 the key "a" appears twice'],
     ["[1,\n 2,]", "2:4 expected a value, found `]`"],
     ["[1 2]", "1:4 expected `,` or `]`, found `2`"],
     ['{"a" 1}', "1:6 expected `:`, found `1`"],

@@ -30,7 +30,7 @@ export function isJsonArray(json: ExactJson): json is readonly ExactJson[] {
   return Array.isArray(json);
 }
 
-/** The JSON text of the value, which reading gives again: two-space indent, LF, no final newline. */
+/** Returns JSON text that reads back as the same value: two-space indent, LF, no final newline. */
 export function exactJsonText(json: ExactJson, indent = "\n"): string {
   if (json === null || typeof json === "boolean") return String(json);
   if (typeof json === "bigint" || typeof json === "number") return String(json);
@@ -51,21 +51,20 @@ export function exactJsonText(json: ExactJson, indent = "\n"): string {
 /** How deep arrays and objects may lie in each other: the reader recurses once a level. */
 export const depthMax = 500;
 
-/** Of one number, in characters: what it takes to make an integer grows faster than its length. */
+/** The longest number, in characters. Parsing a bigint takes more than linear time. */
 export const numberLengthMax = 100_000;
 
 /**
- * Reads RFC 8259 text, with or without a byte order mark. A key that an object has twice is a problem, since one of the two would be lost;
- * so is a number that is larger than any double and no integer.
+ * Reads RFC 8259 text, with or without a byte order mark. Refuses duplicate keys, since one value would be
+ * lost, and fractions or exponents that overflow a double.
  */
 export function readExactJson(text: string): ReadJson {
   return readWith(text, readValue);
 }
 
 /**
- * Reads a text whose value is an array, item by item, so that nobody has to hold a long one: each item
- * is given to `take` as soon as it has been read. An array is then answered with an empty one; any other
- * value is answered as it is.
+ * Passes each item of a top-level array to `take`, keeps none in memory, and returns an empty array. Any
+ * other top-level value is returned as it is.
  */
 export function readExactItems(
   text: string,
@@ -100,7 +99,7 @@ function readWith(marked: string, read: (cursor: Cursor) => ExactJson): ReadJson
   }
 }
 
-/** Leaves the reader from any depth; never leaves this file. */
+/** Unwinds the parser from any depth; always caught in this file. */
 class Refusal extends Error {
   readonly at: number;
   constructor(message: string, at: number) {
@@ -182,7 +181,7 @@ function readObject(cursor: Cursor): ExactJson {
       throw new Refusal(`expected a key in double quotes, found ${found(cursor)}`, start);
     }
     const key = readString(cursor);
-    if (entries.has(key)) throw new Refusal(`the key ${inMessage(key)} stands here twice`, start);
+    if (entries.has(key)) throw new Refusal(`the key ${inMessage(key)} appears twice`, start);
     expect(cursor, ":", "`:`");
     entries.set(key, readValue(cursor));
   } while (takes(cursor, ","));
@@ -190,7 +189,7 @@ function readObject(cursor: Cursor): ExactJson {
   return entries;
 }
 
-/** Goes from one unit to the next: a pattern over a long text would need a stack as long. */
+/** Scans with a loop, because a regular expression overflows the stack on long strings. */
 function readString(cursor: Cursor): string {
   const start = cursor.at;
   const { text } = cursor;
@@ -212,7 +211,7 @@ function readString(cursor: Cursor): string {
 
 const stringRefusal = "this text has no closing quote, or an escape that JSON does not know";
 
-/** Escapes are JSON's own: what is quoted from `start` to the cursor has its end and no control characters. */
+/** Decodes the escapes of the quoted string between `start` and the cursor. */
 function unescaped({ text, at }: Cursor, start: number): string {
   try {
     return String(JSON.parse(text.slice(start, at)));
@@ -252,7 +251,7 @@ function skipBlanks(cursor: Cursor): void {
   cursor.at = at;
 }
 
-/** What looks like nothing, or turns the rest of a line around, is told by its number. */
+/** Describes the character at the cursor, by code point if it is invisible or changes text direction. */
 function found({ text, at }: Cursor): string {
   const point = text.codePointAt(at);
   if (point === undefined) return "the end of the text";

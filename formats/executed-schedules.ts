@@ -28,7 +28,7 @@ export const executedSchedulesSchema = z.strictObject({
           state: z.array(held),
         }),
       ),
-      /** Where the server first did other than the model; `null` where it did the same. */
+      /** The first difference between server and model, or `null`. */
       difference: z.string().nullable(),
     }),
   ),
@@ -36,7 +36,6 @@ export const executedSchedulesSchema = z.strictObject({
 
 export type ExecutedSchedules = z.infer<typeof executedSchedulesSchema>;
 
-/** The document's one text. */
 export function encodeExecutedSchedules(executed: ExecutedSchedules): string {
   return encodeWith(executedSchedulesSchema, executed);
 }

@@ -12,7 +12,7 @@ const count = z.int().nonnegative();
  */
 export const executionSchema = z.strictObject({
   schema: z.literal("receipts.execution/1"),
-  /** So that nobody takes it for a result. */
+  /** Marks the document as not reproducible. */
   volatile: z.literal(true),
   /** The manifest that this build executed. */
   manifest: digest,
@@ -39,11 +39,11 @@ export const executionSchema = z.strictObject({
       exitCode: z.int(),
       startedOn: instant,
       durationMs: count,
-      /** `null` when the process ended without telling. */
+      /** `null` when the process ended without reporting it. */
       peakMemoryBytes: count.nullable(),
     }),
   ),
-  /** Runs that this machine lacks something for, and what: published as they were accepted. */
+  /** Runs whose requirements this machine lacks. Their accepted results are published. */
   notRun: z.array(z.strictObject({ id: z.string(), reason: z.string() })),
   /** What was published outside of `SHA256SUMS`, that list included: pages, their scripts and styles. */
   files: z.array(
@@ -52,8 +52,8 @@ export const executionSchema = z.strictObject({
       digest,
       bytes: count,
       /**
-       * Of a file that no page of this build loads: when the last build ended that made it. It is kept
-       * for who still has a page of that build open.
+       * For a file that no current page loads: when the last build that made it ended. The file is kept
+       * for readers who still have an old page open.
        */
       keptFrom: instant.optional(),
     }),
@@ -62,7 +62,6 @@ export const executionSchema = z.strictObject({
 
 export type ExecutionReport = z.infer<typeof executionSchema>;
 
-/** The report's one text. */
 export function encodeExecution(report: ExecutionReport): string {
   return encodeWith(executionSchema, report);
 }

@@ -13,7 +13,7 @@ export const feedSchema = z.strictObject({
         z.strictObject({
           date: dateSchema,
           recordedAt: instantSchema,
-          /** The journals that the sentence tells: two for an amendment. */
+          /** The journals that the sentence describes: two for an amendment. */
           journals: z.array(idSchema).min(1),
           text: z.string(),
         }),
@@ -24,7 +24,6 @@ export const feedSchema = z.strictObject({
 
 export type Feed = z.output<typeof feedSchema>;
 
-/** The one text of a feed. */
 export function encodeFeed(feed: Feed): string {
   return canonicalText(z.encode(feedSchema, feed));
 }

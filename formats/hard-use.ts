@@ -1,12 +1,12 @@
 import * as z from "zod";
 import { encodeWith } from "./encode-with.ts";
 
-// What became of the programs when they were treated badly. Each is written by a command, checked in and
-// shown; a clock, a machine or a random choice takes part, so none is a run of the manifest.
+// Counts from fuzzing, fault injection and mutation testing. They are checked in rather than produced by
+// the manifest, because they depend on clocks, machines or chance.
 
 const count = z.int().nonnegative();
 
-/** What came of inputs that are nearly right, given to whatever reads foreign texts. */
+/** The outcomes of giving almost valid inputs to each parser. */
 const fuzzSchema = z.strictObject({
   /** Equal seeds give equal inputs. */
   seed: z.int(),
@@ -18,13 +18,13 @@ const fuzzSchema = z.strictObject({
       /** Inputs that were refused with one clear error. */
       refused: count,
       slowestMs: count,
-      /** The smallest input that led to anything else, and to what. */
+      /** The smallest input with any other outcome, and that outcome. */
       failure: z.string().nullable(),
     }),
   ),
 });
 
-/** What came of made-up groups whose ledger a fault befell. */
+/** The outcomes of simulated groups under injected faults. */
 const faultsSchema = z.strictObject({
   server: z.string(),
   faults: z.array(
@@ -32,7 +32,7 @@ const faultsSchema = z.strictObject({
       fault: z.string(),
       groups: count,
       events: count,
-      /** How often the fault befell somebody. */
+      /** How often the fault was injected. */
       struck: count,
       /** Calls that ended in an error. */
       failed: count,
@@ -44,22 +44,22 @@ const faultsSchema = z.strictObject({
       doubled: count,
       verify: count,
       rebuild: count,
-      /** Groups in which anything of this happened, or that broke off. */
+      /** Groups that had any of these problems, or that did not finish. */
       failing: count,
     }),
   ),
 });
 
-/** What became of kernels that were broken in every small way, one at a time. */
+/** The outcomes of mutation testing, by kernel. */
 const mutationSchema = z.array(
   z.strictObject({
     kernel: z.string(),
     faults: count,
     /** Some test failed. */
     killed: count,
-    /** A loop went on and on, which is noticed as well. */
+    /** Timed out; counts as detected. */
     endless: count,
-    /** No test failed; each has a reason why nobody could notice. */
+    /** No test failed; `survivors.json` gives a reason for each. */
     survived: count,
   }),
 );
@@ -68,13 +68,12 @@ export type FuzzCounts = z.infer<typeof fuzzSchema>;
 export type FaultCounts = z.infer<typeof faultsSchema>;
 export type MutationCounts = z.infer<typeof mutationSchema>;
 
-/** Their one text each. */
 export const encodeFuzz = (counts: FuzzCounts): string => encodeWith(fuzzSchema, counts);
 export const encodeFaults = (counts: FaultCounts): string => encodeWith(faultsSchema, counts);
 export const encodeMutation = (counts: MutationCounts): string =>
   encodeWith(mutationSchema, counts);
 
-/** Read what a command wrote. Throw an error that names the field. */
+/** The decoders throw an error that names an invalid field. */
 export const decodeFuzz = (text: string): FuzzCounts => fuzzSchema.parse(JSON.parse(text));
 export const decodeFaults = (text: string): FaultCounts => faultsSchema.parse(JSON.parse(text));
 export const decodeMutation = (text: string): MutationCounts =>

@@ -3,8 +3,8 @@ import { canonicalText } from "./canonical-json.ts";
 import { idSchema } from "./ledger-values.ts";
 
 /**
- * The end of each group's chain at one moment. Whoever keeps it elsewhere can tell later whether the
- * ledger still has everything up to there: a chain that was cut short is whole in itself.
+ * The end of a group's chain at one moment. Stored outside the ledger, it reveals later truncation, which
+ * the chain itself cannot show.
  */
 export const headSchema = z.strictObject({
   group: idSchema,
@@ -21,7 +21,6 @@ export const headsSchema = z.strictObject({
 export type Head = z.output<typeof headSchema>;
 export type Heads = z.output<typeof headsSchema>;
 
-/** The one text of heads. */
 export function encodeHeads(heads: Heads): string {
   return canonicalText(z.encode(headsSchema, heads));
 }

@@ -35,7 +35,6 @@ export const historySchema = z.strictObject({
 export type History = z.infer<typeof historySchema>;
 export type Deploy = z.infer<typeof deploySchema>;
 
-/** The history's one text. */
 export function encodeHistory(history: History): string {
   return encodeWith(historySchema, history);
 }

@@ -13,7 +13,7 @@ export type Lanes = {
   readonly properties: readonly {
     readonly name: string;
     readonly holds: readonly boolean[];
-    /** Columns after which it is another than a column earlier. */
+    /** Columns at which the value changes. */
     readonly turns: readonly number[];
   }[];
 };
@@ -27,7 +27,7 @@ export type Lane = {
 export type LaneMark = {
   readonly column: number;
   readonly what: "step" | "waits";
-  /** Of a step: its number among those of its operation, and the operation that it interrupts. */
+  /** For a step: its number among those of its operation, and the operation that it interrupts. */
   readonly number: number | undefined;
   readonly preempts: string | undefined;
   readonly reads: readonly HeldValue[];

@@ -14,13 +14,13 @@ export const stepSchema = z.strictObject({
   /** In the order in which the step does it. A value is what was read, or is left there. */
   reads: z.array(held),
   writes: z.array(held),
-  /** Whether another operation is interrupted by this step, although it could have gone on. */
+  /** The operation that this step interrupts although it could have continued, or `null`. */
   preempts: z.nullable(z.string()),
   /** Operations that have to wait before this step. */
   waiting: z.array(z.string()),
   /** All cells after the step. */
   state: z.array(held),
-  /** The properties whose condition is true after the step, whenever it is meant to be. */
+  /** The properties whose condition is true after the step, whether or not it is required then. */
   holds: z.array(z.string()),
 });
 
@@ -44,8 +44,8 @@ export const propertySchema = z.strictObject({
   /** The cells that it reads. */
   cells: z.array(z.string()),
   /**
-   * Of how many whole interleavings it is said: for an always those that break it, for a sometimes
-   * those that reach it; `null` when they were not all explored.
+   * The number of complete interleavings that break an `always` or reach a `sometimes`; `null` if
+   * exploration was incomplete.
    */
   interleavings: z.nullable(bigCount),
   /** The place in `schedules` of the one that shows it. */
@@ -98,7 +98,6 @@ export type InterleavingSchedule = z.infer<typeof scheduleSchema>;
 export type InterleavingStep = z.infer<typeof stepSchema>;
 export type HeldValue = z.infer<typeof held>;
 
-/** The result's one text. */
 export function encodeInterleaving(interleaving: Interleaving): string {
   return encodeWith(interleavingSchema, interleaving);
 }

@@ -1,6 +1,6 @@
 import { escapeToken } from "./json-pointer.ts";
 
-/** Where two JSON values part, as an RFC 6901 pointer, with what stands there on each side. */
+/** One difference between two JSON values: its RFC 6901 pointer and the value on each side. */
 export type JsonDifference = {
   readonly pointer: string;
   /** Compact JSON text, or `undefined` where that side has nothing. */
@@ -9,7 +9,7 @@ export type JsonDifference = {
 };
 
 /**
- * Every place where the two differ, in document order: leaves that changed, and whole values that
+ * Returns every place where the two differ, in document order: leaves that changed, and whole values that
  * only one side has. Arrays are compared by position. The order of an object's keys counts, since it
  * is part of the bytes: where only the order differs, the object itself is named.
  */
@@ -50,7 +50,7 @@ function collectRecord(
   }
 }
 
-/** Returns what an object has by itself: every object inherits `__proto__`, which JSON may use as a key. */
+/** Returns an own property only: every object inherits `__proto__`, which JSON may use as a key. */
 function own(record: Record<string, unknown>, key: string): unknown {
   return Object.hasOwn(record, key) ? record[key] : undefined;
 }

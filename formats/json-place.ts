@@ -1,10 +1,7 @@
 /** A stretch of a text, in UTF-16 code units. */
 type Region = { readonly start: number; readonly end: number };
 
-/**
- * Where the value that an RFC 6901 pointer names stands in a JSON text; where there is no such value,
- * the nearest one around the place where it would be. The text has to be JSON.
- */
+/** Locates the value that an RFC 6901 pointer names in valid JSON text, or its nearest existing ancestor. */
 export function regionOfPointer(text: string, pointer: string): Region {
   const tokens = tokensOf(text);
   const ends = endsOfValues(tokens.map(({ token }) => token));
@@ -25,7 +22,7 @@ function tokensOf(text: string): readonly Token[] {
   const token = /[[\]{},:"]|[^\s[\]{},:"]+/g;
   for (let found = token.exec(text); found !== null; found = token.exec(text)) {
     const start = found.index;
-    // A pattern over a long text would need a stack as long.
+    // A regular expression would overflow the stack on a long string.
     if (found[0] === '"') token.lastIndex = stringEnd(text, start);
     tokens.push({ token: text.slice(start, token.lastIndex), start, end: token.lastIndex });
   }
@@ -38,7 +35,7 @@ function stringEnd(text: string, start: number): number {
   return at + 1;
 }
 
-/** For each token that begins a value, the one that ends it. */
+/** Maps the first token of each value to its last token. */
 function endsOfValues(tokens: readonly string[]): ReadonlyMap<number, number> {
   const ends = new Map<number, number>();
   const open: number[] = [];
@@ -50,7 +47,7 @@ function endsOfValues(tokens: readonly string[]): ReadonlyMap<number, number> {
   return ends;
 }
 
-/** The token that begins the member that `step` names, of the array or object that begins at `at`. */
+/** Returns the first token of member `step` in the array or object that begins at token `at`. */
 function memberAt(
   tokens: readonly { readonly token: string }[],
   ends: ReadonlyMap<number, number>,

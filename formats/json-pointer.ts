@@ -1,5 +1,5 @@
 /**
- * The value that an RFC 6901 pointer names, or `undefined` when there is none. The empty pointer
+ * Returns the value that an RFC 6901 pointer names, or `undefined` when there is none. The empty pointer
  * names the whole document.
  */
 export function valueAt(document: unknown, pointer: string): unknown {

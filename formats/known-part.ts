@@ -1,9 +1,6 @@
 import * as z from "zod/v4/core";
 
-/**
- * What of a document a schema knows: fields that a newer version of the same format has added are left
- * out. Throws a zod error where something else is not as the schema has it.
- */
+/** Parses a document and drops fields that a newer writer added. Throws a zod error on any other mismatch. */
 export function knownPart<Schema extends z.$ZodType>(
   schema: Schema,
   document: unknown,

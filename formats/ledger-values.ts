@@ -3,7 +3,7 @@ import { minorSchema } from "./minor.ts";
 
 /** The small values that every document of the ledger is made of. */
 
-/** Text of a form, with the words for what was expected there. */
+/** Returns a schema for strings that match `form`, with `expected` as its error message. */
 export function textMatching(form: RegExp, expected: string) {
   return z.string({ error: expected }).regex(form, { error: expected });
 }
@@ -26,7 +26,7 @@ export const instantSchema = z
     error: "an instant in UTC with milliseconds, written 2026-10-03T09:12:00.000Z",
   });
 
-/** The shape of an ISO 4217 code. Whether there is such a currency, the ledger's table says. */
+/** The shape of an ISO 4217 code. The ledger's table decides whether the currency exists. */
 export const currencySchema = textMatching(
   /^[A-Z]{3}$/,
   "an ISO 4217 code of three capital letters, such as JPY",
@@ -81,12 +81,12 @@ export type MemberAmount = z.output<typeof memberAmountSchema>;
 export type JournalKind = z.output<typeof journalKindSchema>;
 export type PostingKind = z.output<typeof postingKindSchema>;
 
-/** Whether the text is a day of the Gregorian calendar between the years 0001 and 9999. */
+/** Returns whether the text is a day of the Gregorian calendar between the years 0001 and 9999. */
 export function isCalendarDate(text: string): boolean {
   return /^(?!0000)\d{4}-\d{2}-\d{2}$/.test(text) && isInstant(`${text}T00:00:00.000Z`);
 }
 
-/** Whether the text is the one way to write this instant. `Date` would carry 30 February over. */
+/** Returns whether the text is an instant in canonical form. `Date` alone would accept 30 February. */
 export function isInstant(text: string): boolean {
   const milliseconds = Date.parse(text);
   return !Number.isNaN(milliseconds) && new Date(milliseconds).toISOString() === text;

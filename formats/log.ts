@@ -55,12 +55,10 @@ export const whySchema = z.strictObject({
   ),
 });
 
-/** The one text of a log. */
 export function encodeLog(log: z.output<typeof logSchema>): string {
   return canonicalText(z.encode(logSchema, log));
 }
 
-/** The one text of what balances are made of. */
 export function encodeWhy(why: z.output<typeof whySchema>): string {
   return canonicalText(z.encode(whySchema, why));
 }

@@ -43,7 +43,7 @@ export const byproductSchema = z.strictObject({
 
 export const toolSchema = z.strictObject({ name: z.string().min(1), version: z.string().min(1) });
 
-/** One process: what it is given, what it is asked, what it has to answer. */
+/** One process: its inputs, its command and its expected outputs. */
 export const runSchema = z.strictObject({
   /** Such as `admission/escrow`: a page, a folder of results and a name at once. */
   id: z.string().regex(/^[a-z0-9-]+(\/[a-z0-9-]+)+$/, "lower-case words joined by / and -"),
@@ -61,7 +61,7 @@ export const runSchema = z.strictObject({
   materials: z.array(materialSchema),
   products: z.array(productSchema),
   byproducts: z.array(byproductSchema),
-  /** What is made for the run beyond its tools, such as `postgres`. */
+  /** Services that are started for the run, such as `postgres`. */
   requires: z.array(z.string().min(1)),
   /** Programs that a machine must have, each with how its version begins, such as `python3` and `3.11`. */
   tools: z.array(toolSchema).optional(),
@@ -81,7 +81,7 @@ export type Product = z.infer<typeof productSchema>;
 export type Manifest = z.infer<typeof manifestSchema>;
 
 /**
- * What is said of a run: `good` equal to what was accepted; `bad` it ran and differs; `fail` it did
+ * The verdicts on a run: `good` equal to what was accepted; `bad` it ran and differs; `fail` it did
  * not finish as declared; `unknown` nothing was accepted yet; `unavailable` this machine lacks what
  * it requires; `edited` its sources are not those that were accepted, as an author changes them, so
  * that there is nothing to compare with.
@@ -95,7 +95,6 @@ export function titleOf({ title }: Pick<Run, "title">, language = "en"): string 
   return title[language] ?? Object.values(title)[0] ?? "";
 }
 
-/** The manifest's one text. */
 export function encodeManifest(manifest: Manifest): string {
   return encodeWith(manifestSchema, manifest);
 }

@@ -2,8 +2,8 @@
 export const quotedMax = 200;
 
 /**
- * A text that somebody gave, for a message: as JSON writes it, so that it stays on its line, cut where it
- * is long. Characters that would turn the rest of the line around, or hide, are written as escapes.
+ * Quotes user input for a message, as a JSON string cut to `quotedMax`. Invisible characters and those
+ * that change text direction are escaped.
  */
 export function inMessage(text: string): string {
   const shown = JSON.stringify(text.slice(0, quotedMax)).replaceAll(
@@ -15,7 +15,7 @@ export function inMessage(text: string): string {
     : shown;
 }
 
-/** In code units, as JSON counts them. */
+/** Escapes each UTF-16 code unit, as JSON does. */
 function escaped(character: string): string {
   return Array.from(
     { length: character.length },

@@ -9,12 +9,12 @@ export type Minor = bigint & { readonly __brand: "Minor" };
 /** The largest amount; the smallest is its negation, one short of what an int64 could hold. */
 export const MINOR_MAX = 9_223_372_036_854_775_807n;
 
-/** Whether a whole number is within the range of an amount. */
+/** Returns whether a whole number is within the range of an amount. */
 export function isMinor(value: bigint): value is Minor {
   return value <= MINOR_MAX && value >= -MINOR_MAX;
 }
 
-/** A whole number as an amount. Throws when it is out of range: ask `isMinor` first if it can be. */
+/** Converts an integer to an amount. Throws if it is out of range, which `isMinor` tests. */
 export function toMinor(value: bigint): Minor {
   if (isMinor(value)) return value;
   throw new RangeError(`${value} minor units do not fit an int64 that can be negated`);
@@ -23,7 +23,7 @@ export function toMinor(value: bigint): Minor {
 const wholeExpected =
   'a whole number as text, such as "48000" or "-5" (a JSON number loses digits past 2^53)';
 
-/** The one text of a whole number: no plus sign, no leading zero, no -0, no grouping. */
+/** The canonical text of a whole number: no plus sign, no leading zero, no -0, no grouping. */
 const wholeText = z
   .string({ error: wholeExpected })
   .regex(/^(?:0|-?[1-9][0-9]*)$/, { error: wholeExpected });
@@ -56,8 +56,8 @@ export const minorSchema = z.codec(
 );
 
 /**
- * Minor units as the decimal number people write, with exactly `exponent` digits behind the point
- * and nothing that depends on a language: 116000 with exponent 2 is `1160.00`.
+ * Formats minor units with exactly `exponent` decimals, independent of locale: 116000 with exponent 2 is
+ * `1160.00`.
  */
 export function decimalText(minor: bigint, exponent: bigint): string {
   const unit = 10n ** exponent;

@@ -1,7 +1,7 @@
 import type { InterleavingStep } from "./interleaving.ts";
 import type { ScenarioDatabase } from "./scenario.ts";
 
-/** What is asked of each step of a schedule. */
+/** The fields of a schedule's step that this file needs. */
 export type TakenStep = Pick<InterleavingStep, "operation" | "step" | "waiting">;
 
 /** Why one connection is too few for a schedule. */
@@ -14,8 +14,8 @@ export type SecondConnection = {
 };
 
 /**
- * Whose transactions are open after each step. A scenario's statements are whole: one outside `begin`
- * and `commit` is a transaction of its own, and over when it is.
+ * Returns, for each step, the operations with an open transaction after it. A statement outside `begin`
+ * and `commit` commits at once.
  */
 export function openTransactions(
   steps: readonly TakenStep[],
@@ -35,8 +35,8 @@ const begins = /^\s*(begin|start\s+transaction)\b/i;
 const ends = /^\s*(commit|end|rollback|abort)\b(?!\s+to\b)/i;
 
 /**
- * The first step at which a schedule needs a second connection: somebody acts, or has to wait, while the
- * transaction of somebody else is open. `undefined` when one connection suffices for the whole of it.
+ * Returns the first step at which one operation acts or waits while another has an open transaction, or
+ * undefined if one connection is enough.
  */
 export function secondConnection(
   steps: readonly TakenStep[],

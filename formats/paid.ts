@@ -13,7 +13,7 @@ export const transferSchema = z.strictObject({
   minor: wholeSchema,
 });
 
-/** What members really paid each other: settlements that stand, and no debts that were let go. */
+/** Actual payments between members: settlements that were not reversed, without write-offs. */
 export const paidSchema = z.strictObject({
   schema: z.literal("evenly.paid/1"),
   asOf: dateSchema.nullable(),
@@ -52,12 +52,10 @@ export type Transfer = z.output<typeof transferSchema>;
 export type Paid = z.output<typeof paidSchema>;
 export type SettleUp = z.output<typeof settleUpSchema>;
 
-/** The one text of what was paid. */
 export function encodePaid(paid: Paid): string {
   return canonicalText(z.encode(paidSchema, paid));
 }
 
-/** The one text of plans. */
 export function encodeSettleUp(plans: SettleUp): string {
   return canonicalText(z.encode(settleUpSchema, plans));
 }

@@ -23,7 +23,6 @@ export const parkedSchema = z.strictObject({
 export type ParkedEvent = z.output<typeof parkedDetailSchema>;
 export type Parked = z.output<typeof parkedSchema>;
 
-/** The one text of the parked events. */
 export function encodeParked(parked: Parked): string {
   return canonicalText(z.encode(parkedSchema, parked));
 }

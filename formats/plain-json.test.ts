@@ -27,7 +27,7 @@ test("whole numbers beyond a double are kept, and no key is special", () => {
 
 test("a key that stands twice is refused where it stands", () => {
   expect(() => parsePlainJson('{"a": 1,\n "a": 2}')).toThrow(
-    new SyntaxError('2:2: the key "a" stands here twice'),
+    new SyntaxError('2:2: the key "a" appears twice'),
   );
 });
 

@@ -5,18 +5,17 @@ export type ReadPlainJson =
   | { readonly ok: false; readonly problem: JsonProblem };
 
 /**
- * JSON text as the objects and arrays that a schema checks, read as strictly as `readExactJson`: a key that
- * stands twice is a problem, where `JSON.parse` would keep the last one and say nothing. A whole number too
- * large for a double stays a bigint.
+ * Parses JSON into plain objects as strictly as `readExactJson`: a duplicate key is a problem, whereas
+ * `JSON.parse` silently keeps the last. An integer too large for a double stays a bigint.
  */
 export function readPlainJson(text: string): ReadPlainJson {
-  const quick = quickly(text);
+  const quick = parseNatively(text);
   if (quick !== undefined) return { ok: true, value: quick };
   const read = readExactJson(text);
   return read.ok ? { ok: true, value: plain(read.value) } : read;
 }
 
-/** The same for who throws: a SyntaxError that begins with line and column. */
+/** Parses like `readPlainJson`, but throws a SyntaxError that begins with line and column. */
 export function parsePlainJson(text: string): unknown {
   const read = readPlainJson(text);
   if (read.ok) return read.value;
@@ -33,11 +32,8 @@ function plain(value: ExactJson): unknown {
   return value;
 }
 
-/**
- * The same by `JSON.parse`, in a fraction of the time; `undefined` where that may have lost or taken something
- * that the strict reader does not: then as many keys were written as there are, and every number is a small whole one.
- */
-function quickly(text: string): unknown {
+/** Tries the much faster `JSON.parse`. Returns undefined unless no key was lost and every number is a safe integer. */
+function parseNatively(text: string): unknown {
   try {
     const value: unknown = JSON.parse(text);
     return keysIn(value, 1) === keysWritten(text) ? value : undefined;
@@ -46,7 +42,7 @@ function quickly(text: string): unknown {
   }
 }
 
-/** How many keys all objects in it have; NaN where a number is none that is surely exact, or it lies deep. */
+/** Counts the keys of all nested objects. Returns NaN if a number may be inexact or nesting is too deep. */
 function keysIn(value: unknown, depth: number): number {
   if (typeof value === "number") {
     return Number.isSafeInteger(value) && !Object.is(value, -0) ? 0 : Number.NaN;
@@ -64,7 +60,7 @@ function keysIn(value: unknown, depth: number): number {
 
 const [quote, backslash, colon] = [0x22, 0x5c, 0x3a];
 
-/** A colon outside of all texts follows a key. The text is JSON. */
+/** Counts the keys in valid JSON text, as the colons outside strings. */
 function keysWritten(text: string): number {
   let keys = 0;
   let isInside = false;

@@ -17,7 +17,7 @@ export function ordersLeft({ nodes }: Pick<Race, "nodes">): readonly OrdersLeft[
     }
     let [all, broken] = [0n, 0n];
     for (const [, , , , next] of node) {
-      // A node stands after all that it leads to.
+      // Each node is listed after its successors.
       const on = at(left, next);
       all += on.all;
       broken += on.broken;
@@ -27,14 +27,14 @@ export function ordersLeft({ nodes }: Pick<Race, "nodes">): readonly OrdersLeft[
   return left;
 }
 
-/** Whether something is wrong with an end: a rule is broken, or somebody waits for ever. */
+/** Returns whether an order ends with a broken rule or a transaction that waits forever. */
 export function isBroken({ broken, ends }: RaceEnd): boolean {
   return broken.length > 0 || ends.includes("waits");
 }
 
-/** A turn with all that it names. */
+/** A turn with its indexes resolved. */
 export type WalkedTurn = {
-  /** The place of the transaction. */
+  /** The index of the transaction. */
   readonly who: number;
   readonly statement: RaceStatement;
   readonly answers: readonly { readonly who: number; readonly answer: RaceAnswer }[];
@@ -51,30 +51,30 @@ export type CommittedTable = {
   readonly rows: readonly (readonly RaceValue[])[];
 };
 
-/** The turns that are possible at a node; none at an end. */
+/** Returns the turns that are possible at a node; none at an end. */
 export function turnsAt(race: Race, node: number): readonly WalkedTurn[] {
   const turns = at(race.nodes, node);
   if (!Array.isArray(turns)) return [];
   return turns.map(([who, statement, answers, committed, next]) => {
-    const told = at(race.answers, answers).map(([whose, answer]) => ({ who: whose, answer }));
+    const replies = at(race.answers, answers).map(([whose, answer]) => ({ who: whose, answer }));
     return {
       who,
       statement: at(race.statements, statement),
-      answers: told,
-      waits: !told.some((one) => one.who === who),
+      answers: replies,
+      waits: !replies.some((one) => one.who === who),
       committed: committedTables(race, committed),
       next,
     };
   });
 }
 
-/** All tables in one of the states that the document lists. */
+/** Returns all tables in one of the states that the document lists. */
 export function committedTables(race: Race, state: number): readonly CommittedTable[] {
   const contents = at(race.committed, state);
   return race.tables.map((table, n) => ({ ...table, rows: at(race.contents, at(contents, n)) }));
 }
 
-/** The turns that transactions take when they go in this order. Throws when one of them can't go. */
+/** Returns the turns that transactions take when they go in this order. Throws when one of them can't go. */
 export function walk(race: Race, start: number, order: readonly number[]): readonly WalkedTurn[] {
   const turns: WalkedTurn[] = [];
   let node = start;

@@ -4,10 +4,10 @@ import { encodeWith } from "./encode-with.ts";
 import { bigCount, file } from "./solver-values.ts";
 import "./zod-words.ts";
 
-/** A place in one of the lists of the document, from 0. */
+/** An index into one of the document's lists. */
 const place = z.int().check(z.nonnegative());
 
-/** A value as PostgreSQL writes it; `varies` stands for one that is another in every run, such as a time. */
+/** A value as PostgreSQL prints it; `varies` replaces one that differs between runs, such as a time. */
 const value = z.nullable(z.union([z.string(), z.strictObject({ varies: z.literal(true) })]));
 
 const rows = z.array(z.array(value));
@@ -18,7 +18,7 @@ const answer = z.union([
     /** In the server's words, such as `UPDATE 1`. */
     done: z.string(),
     columns: z.optional(z.array(z.string())),
-    /** As they came, where the statement gives any. */
+    /** The rows in the order received, if the statement returns any. */
     rows: z.optional(rows),
   }),
   z.strictObject({
@@ -34,7 +34,7 @@ const turn = z.tuple([place, place, place, place, place]);
 const end = z.strictObject({
   /** The rules that are broken. */
   broken: z.array(place),
-  /** Of each transaction: `ok`, the SQLSTATE that ended it, or `waits` where it waits for ever. */
+  /** For each transaction: `ok`, the SQLSTATE that ended it, or `waits` where it waits for ever. */
   ends: z.array(z.string()),
 });
 
@@ -42,7 +42,7 @@ const end = z.strictObject({
 const outcome = z.strictObject({
   ...end.shape,
   orders: z.nullable(bigCount),
-  /** Who goes, turn by turn, in the clearest of them: fewest changes of who goes, then fewest who wait. */
+  /** The transaction of each turn in the clearest order: fewest switches, then fewest waits. */
   clearest: z.array(place),
 });
 
@@ -57,7 +57,7 @@ export const raceSchema = z.strictObject({
   source: file,
   title: z.string(),
   transactions: z.array(z.string()),
-  /** `sql` is `null` for the rule of a race that has none of its own: it ends as one after the other would. */
+  /** `sql` is `null` for the default rule: the outcome must match that of a serial order. */
   rules: z.array(z.strictObject({ name: z.string(), sql: z.nullable(z.string()) })),
   levels: z.array(
     z.strictObject({
@@ -81,15 +81,15 @@ export const raceSchema = z.strictObject({
   initial: place,
   statements: z.array(
     z.strictObject({
-      /** What opened the transaction just before, which is no turn of its own. */
+      /** The statement that opened the transaction just before; it does not count as a turn. */
       begin: z.optional(z.string()),
       text: z.string(),
       parameters: z.optional(z.array(value)),
     }),
   ),
-  /** Of a turn: whose answer, and what. None where the statement waits; more where it lets others go on. */
+  /** A turn's answers, each with its transaction: none if the statement waits, several if it unblocks others. */
   answers: z.array(z.array(z.tuple([place, answer]))),
-  /** Equal ones once, each after all that it leads to: the turns that are possible there, or how it ended. */
+  /** Distinct nodes, each listed after its successors. A node is the possible turns, or an ending. */
   nodes: z.array(z.union([z.array(turn), end])),
 });
 
@@ -102,14 +102,14 @@ export type RaceStatement = Race["statements"][number];
 export type RaceTurn = z.infer<typeof turn>;
 export type RaceEnd = z.infer<typeof end>;
 
-/** The document's one text: as that of all others, but for lists of plain values, which take one line. */
+/** Returns the canonical text, except that each list of scalars takes one line. */
 export function encodeRace(race: Race): string {
   return encodeWith(raceSchema, race).replace(plainList, (list) =>
     list.replace(/\n\s*/g, " ").replace("[ ", "[").replace(/ \]$/, "]"),
   );
 }
 
-/** No text holds a line feed of its own in JSON, so what spans lines is no part of one. */
+/** JSON strings contain no raw line feeds, so a match that spans lines is never inside one. */
 const scalar = String.raw`(?:-?\d+|null|true|false|"(?:[^"\\\n]|\\.)*")`;
 const plainList = new RegExp(String.raw`\[\n\s*${scalar}(?:,\n\s*${scalar})*\n\s*\]`, "g");
 

@@ -28,7 +28,6 @@ export const rebuildSchema = z.strictObject({
 export type ChangedBalance = z.output<typeof changedBalanceSchema>;
 export type Rebuild = z.output<typeof rebuildSchema>;
 
-/** The one text of what a rebuild did. */
 export function encodeRebuild(rebuild: Rebuild): string {
   return canonicalText(z.encode(rebuildSchema, rebuild));
 }

@@ -32,7 +32,6 @@ export const referenceSchema = z.strictObject({
 
 export type PackageReference = z.output<typeof referenceSchema>["packages"][number];
 
-/** The one text of a reference. */
 export function encodeReference(reference: z.output<typeof referenceSchema>): string {
   return encodeWith(referenceSchema, reference);
 }

@@ -18,7 +18,6 @@ export const relaySchema = z.strictObject({
 
 export type RelayReport = z.output<typeof relaySchema>;
 
-/** The one text of what the relay did. */
 export function encodeRelay(report: RelayReport): string {
   return canonicalText(z.encode(relaySchema, report));
 }

@@ -41,7 +41,6 @@ export const rerunReportSchema = z.strictObject({
 export type Finding = z.infer<typeof findingSchema>;
 export type RerunReport = z.infer<typeof rerunReportSchema>;
 
-/** The report's one text. */
 export function encodeRerunReport(report: RerunReport): string {
   return encodeWith(rerunReportSchema, report);
 }

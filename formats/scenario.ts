@@ -69,7 +69,7 @@ export function decodeScenario(text: string): DecodedScenario {
   return { ok: true, scenario: { operations: operations.operations, initial, properties } };
 }
 
-/** The part of a scenario that is for a database, if it has one. Throws a zod error, or a SyntaxError. */
+/** Returns the part of a scenario that is for a database, if it has one. Throws a zod error, or a SyntaxError. */
 export function databaseOf(text: string): ScenarioDatabase | undefined {
   const json = parsePlainJson(text);
   const { database } = z.object({ database: z.optional(databaseSchema) }).parse(json);

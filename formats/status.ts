@@ -35,7 +35,6 @@ export const statusSchema = z.strictObject({
 
 export type Status = z.output<typeof statusSchema>;
 
-/** The one text of a status. */
 export function encodeStatus(status: Status): string {
   return canonicalText(z.encode(statusSchema, status));
 }

@@ -5,12 +5,12 @@ import type { Run } from "./manifest.ts";
 
 export const programsTakenHome = ["yichus", "evenly"] as const;
 
-/** Where the site has the package of a program, below its base. */
+/** Returns the path of a program's package, relative to the site's base. */
 export function programFile(program: string, version: string): string {
   return `programs/${program}-${version}.tgz`;
 }
 
-/** The version of a program that is among some files of the site. */
+/** Finds a program's version in the names of the site's files. */
 export function programVersion(program: string, files: readonly string[]): string | undefined {
   const [start, end] = programFile(program, "|").split("|");
   if (start === undefined || end === undefined) return undefined;
@@ -19,23 +19,19 @@ export function programVersion(program: string, files: readonly string[]): strin
     ?.slice(start.length, -end.length);
 }
 
-/** Where the site has the archive of a run, below its base. */
+/** Returns the path of a run's archive, relative to the site's base. */
 export function archiveFile({ id }: Pick<Run, "id">): string {
   return `archives/${id}.tgz`;
 }
 
-/**
- * The line that installs a program for good, so that a shell knows it by its name. `place` is the address
- * of the site with its base, and ends in a slash.
- */
+/** Returns the command that installs a program globally. `place` is the site's base URL, ending in a slash. */
 export function installLine(place: string, program: string, version: string): string {
   return `npm install --global ${place}${programFile(program, version)}`;
 }
 
 /**
- * The line that runs a run again on any machine with Node and npm, and says whether the bytes are the
- * same. It installs nothing that stays. npx takes what it had from an address before; `digest`, of what lies
- * there now, makes it another address.
+ * Returns the command that repeats a run with only Node and npm and compares the bytes. npx caches by URL,
+ * so the archive's `digest` is part of the URL.
  */
 export function rerunLine(
   place: string,

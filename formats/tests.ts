@@ -8,7 +8,7 @@ const failureSchema = z.strictObject({
   message: z.string(),
 });
 
-/** Suites stand from the top down, each followed by those in it, which are one deeper. */
+/** Suites are listed depth first. */
 const suiteSchema = z.strictObject({
   depth: count,
   name: z.string(),
@@ -37,7 +37,6 @@ export const testsSchema = z.strictObject({
 
 export type Tests = z.output<typeof testsSchema>;
 
-/** The one text of a test's result. */
 export function encodeTests(tests: Tests): string {
   return encodeWith(testsSchema, tests);
 }

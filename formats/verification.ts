@@ -41,7 +41,7 @@ export const parkedEventSchema = z.strictObject({
   since: instantSchema,
 });
 
-/** The invariants behind the four: what must hold for the four to mean anything. */
+/** Deeper invariants, on which the four main checks rely. */
 export const deepSchema = z.strictObject({
   /** The number of lines is not the one the journal declared when it was sealed. */
   unsealedJournals: z.array(
@@ -106,7 +106,7 @@ export const deepSchema = z.strictObject({
       expected: z.int().nullable(),
     }),
   ),
-  /** Triggers and privileges that keep history as it is, and do not stand as they should. */
+  /** Missing or altered triggers and privileges that should keep history immutable. */
   weakGuards: z.array(z.strictObject({ guard: z.string(), problem: z.string() })),
 });
 
@@ -133,7 +133,7 @@ export type Anchor = z.output<typeof anchorSchema>;
 export type DeepFindings = z.output<typeof deepSchema>;
 export type Verification = z.output<typeof verificationSchema>;
 
-/** How many findings a verification has; zero is clean. */
+/** Returns how many findings a verification has; zero is clean. */
 export function findingCount(verification: Verification): number {
   const { unbalancedJournals, unbalancedGroups, driftedBalances, parkedEvents } = verification;
   return [
@@ -146,7 +146,6 @@ export function findingCount(verification: Verification): number {
   ].reduce((sum, findings) => sum + findings.length, 0);
 }
 
-/** The one text of a verification. */
 export function encodeVerification(verification: Verification): string {
   return canonicalText(z.encode(verificationSchema, verification));
 }

@@ -1,6 +1,6 @@
 /**
- * Writes a whole number as its decimal digits, whatever form it has: `30.0`, `1e2`. Nothing is rounded: undefined
- * for a number that is not whole, for what is none, and for one of more than `digitsMax` digits.
+ * Returns the decimal digits of an integer in any notation, such as `30.0` or `1e2`. Returns undefined for
+ * a fraction, a non-number, or more than `digitsMax` digits.
  */
 export function wholeDigits(text: string): string | undefined {
   const [, sign = "", before = "", after = "", places = "0"] =
@@ -22,5 +22,5 @@ export function wholeDigits(text: string): string | undefined {
   return whole === "" || whole === "0" ? "0" : `${sign}${whole}`;
 }
 
-/** As many as a double can have before its point. */
+/** The most digits that a double has before its point. */
 const digitsMax = 309;

@@ -1,6 +1,5 @@
 import { config } from "zod/mini";
 import english from "zod/v4/locales/en.js";
 
-// The small zod has no words of its own: whoever imports it for a schema that can be refused imports
-// this as well, and a refusal reads the same wherever it is found.
+// zod/mini ships without error messages. Import this file beside any schema that validates user input.
 config(english());

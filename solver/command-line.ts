@@ -53,7 +53,7 @@ export const admitFlags = {
   },
   replay: {
     takes: "orders",
-    about: "the order of the write, or also orders chosen to hurt",
+    about: "the order of the write, or also adversarial orders",
     choices: ["witness", "all"],
     otherwise: "all",
   },
@@ -253,19 +253,19 @@ const verifyCertificate = command({
 Adds the result of an admission up again: sums, intervals, refusals, orders, counts. It knows neither
 solver nor language, and lists what only a rerun can settle.
 
-Exit status: 0 every claim holds; 1 one does not, and is named; 2 the file is no admission's result.`,
+Exit status: 0 every claim holds; 1 one does not, and is named; 2 the file is not an admission result.`,
   operands: { file: { about: "a result, as `yichus admit --result` writes it", reads: true } },
   run: async (given, world) =>
     (await import("./tasks/verify-certificate.ts")).verifyCertificate(given, world),
 });
 
-/** What the program `yichus` can be asked, in a shell and on a page. */
+/** The commands of `yichus` that work both in a shell and on a page. */
 export const yichus: Program = {
   name: "yichus",
   version: self.version,
   about:
     "Decides and explains which operations of a batch can be applied as one write, for programs in Bosatsu.",
   notes: `
-Exit status: 0 decided and clean, 1 something was found, 2 could not run, 3 a fault of the solver.`,
+Exit status: 0 decided and clean, 1 something was found, 2 could not run, 3 an internal error.`,
   commands: [admit, check, evaluate, interleave, test, run, fmt, doc, verifyCertificate],
 };

@@ -1,21 +1,21 @@
 import { boundDefault, searchBoundDefault } from "./limits.ts";
 
-// What `yichus` offers to programs: data in, data out, without a disk or a clock. Each function loads its
-// engine when it is first called. All of them compute without a pause: a page calls them in a worker.
+// The library interface of `yichus`: data in, data out, no disk or clock. Each function loads its engine
+// on first use. The work blocks the thread, so pages call these in a worker.
 
-/** A file of Bosatsu, or of a question about it, under the path that problems and results name. */
+/** An input file. Problems and results refer to it by `path`. */
 export type Source = { readonly path: string; readonly text: string };
 
-/** What is wrong with sources or with what was asked. */
+/** An error or lint in the sources or another input. */
 export type Problem = {
   /** The same in every release, such as `VarNotInScope`. */
   readonly code: string;
   readonly severity: "error" | "lint";
   /** What is wrong and what was expected, in sentences. */
   readonly message: string;
-  /** How to mend it. */
+  /** How to fix it. */
   readonly hint: string | undefined;
-  /** Where it is; none when it is about all the sources. */
+  /** Undefined when the problem concerns the sources as a whole. */
   readonly place: TextPlace | undefined;
 };
 
@@ -33,7 +33,7 @@ export type TextPlace = {
 export type Refused = {
   readonly ok: false;
   readonly problems: readonly Problem[];
-  /** The same for people, as the command line prints it. */
+  /** The problems as the command line prints them. */
   readonly printed: string;
 };
 
@@ -51,18 +51,18 @@ export type Json =
 export type Operation = { readonly id: string; readonly operation: string; readonly input: Json };
 
 type Limits = {
-  /** Whether lints are errors, as they are unless said, or only told. */
+  /** Whether lints are errors (the default) or warnings. */
   readonly lints?: "error" | "warn";
   /** Steps that one call of the program may take: calls of functions, and turns of loops. */
   readonly stepsMax?: number;
-  /** Asked now and then; once it answers true, the work ends. */
+  /** Polled during evaluation; return true to stop. */
   readonly cancelled?: () => boolean;
 };
 
 export type Checked = { readonly ok: boolean; readonly problems: readonly Problem[] };
 
 /**
- * Compiles packages and says all that is wrong with them.
+ * Compiles packages and returns their errors and lints.
  *
  *     const { ok, problems } = await check([{ path: "a.bosatsu", text: "package A\nx = 1\n" }]);
  */
@@ -83,7 +83,7 @@ export type Evaluated =
       readonly ok: true;
       /** The value as one writes it in Bosatsu. */
       readonly text: string;
-      /** The value as the text of JSON; none where it holds a function. */
+      /** The value as JSON text; undefined if it contains a function. */
       readonly json: string | undefined;
       /** What the program traced meanwhile. */
       readonly traced: readonly string[];
@@ -91,7 +91,7 @@ export type Evaluated =
   | Refused;
 
 /**
- * Works out a top-level value: `PACKAGE::name`, `PACKAGE` for its last one, or an expression over the names
+ * Evaluates a top-level value: `PACKAGE::name`, `PACKAGE` for its last one, or an expression over the names
  * of the last source.
  *
  *     const total = await evaluate(sources, "Shop/Ledger::total");
@@ -115,17 +115,17 @@ export type Batch = Limits & {
   readonly carried?: Source;
   /** The balances to start from, as a file of CSV or JSON, in place of those of the specification. */
   readonly state?: Source;
-  /** The name that the balances after the write are to have: its ending says whether they are CSV or JSON. */
+  /** A file name for the balances after the write. Its extension chooses CSV or JSON. */
   readonly nextState?: string;
-  /** In arrival order, as it is unless said, or as many as can be found. */
+  /** Admit in arrival order (`greedy`, the default), or as many as possible. */
   readonly mode?: "greedy" | "maximum";
-  /** The order of the write, or also orders that are chosen to hurt, as it is unless said. */
+  /** Replay only the order of the write, or also adversarial orders (`all`, the default). */
   readonly replay?: "witness" | "all";
-  /** Operations that are searched together, at most. */
+  /** The most operations that are searched together. */
   readonly searchBound?: number;
-  /** False leaves the reasons of decisions out, which takes time in a large batch. */
+  /** Set to false to skip `reasons`, which saves time in a large batch. */
   readonly explain?: boolean;
-  /** Hears what is about to be done. */
+  /** Called as each stage begins. */
   readonly onStage?: (stage: "compile" | "read" | "decide" | "replay" | "result") => void;
 };
 
@@ -144,19 +144,19 @@ export type Admission = {
   readonly admitted: readonly string[];
   /** One for each operation of the batch, in its order. */
   readonly decisions: readonly Decision[];
-  /** What is left out, as a file that the next batch may carry; none where nothing was carried. */
+  /** The deferred operations, as a file for the next batch's `carried`. Undefined unless `carried` was given. */
   readonly waiting: string | undefined;
   /** The balances after the write, as a file's text, where they were asked for. */
   readonly nextState: string | undefined;
   /** The result file, of schema `yichus.admission/1` or `/2`, with everything that was found out. */
   readonly document: string;
-  /** Lints that were only told. */
+  /** Lints that were reported as warnings. */
   readonly problems: readonly Problem[];
   readonly printed: string;
 };
 
 /**
- * Says which operations of a batch can be applied as one write, and why not the others.
+ * Decides which operations of a batch can be applied as one write, and why not the others.
  *
  *     const result = await admit({ sources, batch: [{ id: "t1", operation: "transfer", input }] });
  *     if (result.ok) console.log(result.admitted, result.decisions);
@@ -217,9 +217,9 @@ export type Scenario = Limits & {
     | Source;
   /** One schedule to follow in place of all: the ids in the order of their steps, or an earlier result. */
   readonly replay?: readonly string[] | Source;
-  /** Steps that are explored, at most. */
+  /** The most steps to explore. */
   readonly bound?: number;
-  /** Hears what is about to be done. */
+  /** Called as each stage begins. */
   readonly onStage?: (stage: "compile" | "unfold" | "explore" | "judge") => void;
 };
 
@@ -238,7 +238,7 @@ export type Interleavings = {
 };
 
 /**
- * Says whether properties hold however the steps of concurrent operations interleave.
+ * Checks whether properties hold however the steps of concurrent operations interleave.
  *
  *     const result = await interleave({ sources, scenario: { operations } });
  *     if (result.ok) console.log(result.properties);
@@ -277,14 +277,14 @@ export async function interleave({
 export type Certificate =
   | {
       readonly ok: true;
-      /** How many claims were added up again. */
+      /** The number of claims that were checked. */
       readonly checked: number;
-      /** What no sum can settle, in sentences. */
+      /** The claims that only a rerun can confirm. */
       readonly rerun: readonly string[];
     }
   | {
       readonly ok: false;
-      /** Where the first claim stands that does not hold (RFC 6901), what it says and what it should. */
+      /** The first false claim: its RFC 6901 pointer, its value, and the expected value. */
       readonly pointer: string;
       readonly found: string;
       readonly expected: string;
@@ -313,14 +313,14 @@ export type Inspection = {
   readonly region: { readonly start: number; readonly end: number };
   /** The type as one would write it. */
   readonly type: string;
-  /** The type at this use, where it says more; else null. */
+  /** The type at this use if it is more specific, otherwise null. */
   readonly here: string | null;
   /** The type without aliases, where it has any; else null. */
   readonly expanded: string | null;
 };
 
 /**
- * Says what stands at an offset of a source and which type it has, also around errors; `undefined` where
+ * Returns the name and type at an offset of a source, also around errors; `undefined` where
  * nothing is known.
  *
  *     const found = await inspect(sources, "a.bosatsu", 38);
@@ -334,7 +334,7 @@ export async function inspect(
   return inspectSources(sources, path, offset);
 }
 
-/** Data as the file that an engine reads. */
+/** Encodes data as a JSON file; a file is returned unchanged. */
 function fileOf(asked: object, path: string): Source {
   if (isSource(asked)) return asked;
   const text = JSON.stringify(asked, (_, value: unknown) =>

@@ -1,14 +1,11 @@
 import fc from "fast-check";
 
-/** Every law is tried from these, so that what fails here fails on every machine. */
+/** Fixed seeds, so that a failure repeats on every machine. */
 const seeds = [1, 1986];
 
 /**
- * Holds a law to runs from seeds that stay and to as many from a seed that is new each time, which a
- * failure prints with the smallest case that it found.
- *
- * `reached` says which cases must have come up. It is asked after the seeds that stay, so that
- * chance never decides whether a test passes.
+ * Checks a law with the fixed seeds and one fresh seed, which a failure prints with its smallest case.
+ * `reached` asserts which cases came up. It runs after the fixed seeds, so chance never fails it.
  */
 export function assertLaw<Values>(
   law: fc.IProperty<Values>,

@@ -3,8 +3,8 @@ import { encodeInterface, encodeValues, valuesKey } from "./bosatsu/package-inte
 import { shippedPackage } from "./bosatsu/shipped-library.ts";
 
 /**
- * Prints the interfaces of the library's packages by name, as JSON: for whoever makes a bundle. Packages
- * without which no program runs come with what they do, since parsing them takes longer than reading that.
+ * Prints the interfaces of the library's packages as JSON, for the bundler. Packages that every program
+ * needs include their values, which are faster to decode than to parse.
  */
 const texts = libraryNames().flatMap((name) => {
   const shipped = shippedPackage(name);

@@ -17,7 +17,7 @@ const levels: Readonly<Record<string, readonly Level[]>> = {
   all: ["read committed", "repeatable read", "serializable"],
 };
 
-/** Characters in a line where no terminal says how many it has. */
+/** The line width when the output is not a terminal. */
 const widthDefault = 100;
 
 const state = {
@@ -28,7 +28,7 @@ const state = {
 
 const tables = () => import("./admission/tables.ts");
 
-/** Takes its balances from a table, which a page has none of. */
+/** Extends the pages' `admit` with tables, states and compact results. */
 const admit = command({
   name: "admit",
   about: "decide which operations of a batch are safe to apply as one write",
@@ -77,14 +77,14 @@ contradicts its own replay.`,
 
 const explain = command({
   name: "explain",
-  about: "say what became of operations of an earlier result, and why",
+  about: "explain the verdicts of operations in an earlier result",
   notes: `
 Takes a result in its whole form or in that of --compact, whose reasons are added up again.
 
 Example:
   yichus explain admission.json t4
 
-Exit status: 0 said; 2 there is no such operation, or the file is no result.`,
+Exit status: 0 explained; 2 there is no such operation, or the file is not a result.`,
   operands: {
     result: { about: "a result, as `yichus admit --result` writes it", reads: true },
     ids: { takes: "id", about: "operations by their id", isMany: true },
@@ -108,7 +108,7 @@ Example:
 Exit status: 0 made; 2 it cannot be, and nothing is written.`,
   operands: { template: { about: templateNames.join(", ") } },
   flags: {
-    folder: { takes: "folder", about: "where to make it; called as the template unless given" },
+    folder: { takes: "folder", about: "where to make it; the template's name by default" },
   },
   run: async ({ template, folder }, world) => {
     const { init: make } = await import("./init/init.ts");
@@ -149,7 +149,7 @@ ends it.`,
 
 const exportBatch = command({
   name: "export",
-  about: "write a decided batch for another tool, so that it can be asked too",
+  about: "write a decided batch for another tool to check",
   notes: `
 Writes a decided batch of at most 20 operations for another tool, with what that tool has to find:
 a TLA+ module (called Admission, as its file has to be), or accounts and transfers in the manner of
@@ -176,7 +176,7 @@ Exit status: 0 written; 2 it cannot be put to that tool, or nothing could be run
 
 const hunt = command({
   name: "hunt",
-  about: "look for a batch on which the handlers do other than declared",
+  about: "look for a batch on which the handlers depart from the specification",
   notes: `
 Tries batches through the handlers: first one operation at a time, with equal keys, 0, negative amounts,
 what a bound leaves and one more, and numbers past 2^31, 2^53 and 2^63; then at random, the same for the
@@ -186,7 +186,12 @@ Exit status: 0 nothing drifted, which proves nothing; 1 a drift was found; 2 not
   operands: { paths },
   flags: {
     runs: { takes: "n", about: "how many batches to try", whole: [0, countMax], otherwise: 2000 },
-    seed: { takes: "n", about: "for the random ones", whole: [0, countMax], otherwise: 1 },
+    seed: {
+      takes: "n",
+      about: "the seed of the random batches",
+      whole: [0, countMax],
+      otherwise: 1,
+    },
     batch: {
       takes: "file",
       about: "where to write the smallest batch that drifts",
@@ -291,7 +296,7 @@ An editor starts this and talks to it over standard input and output; there is n
 It shows problems while one types, types and comments, definitions and uses, renames in all files,
 completes names with their imports, and formats. For VS Code there is an extension in editors/vscode;
 in another editor name \`yichus lsp\` as the language server of *.bosatsu files.`,
-  flags: { stdio: { about: "what some editors add; it is always so" } },
+  flags: { stdio: { about: "accepted because some editors pass it; has no effect" } },
   run: async (_, { files }) => {
     const { serve } = await import("./language-server/server.ts");
     serve(files, self.version);
@@ -301,7 +306,7 @@ in another editor name \`yichus lsp\` as the language server of *.bosatsu files.
 
 const repl = command({
   name: "repl",
-  about: "work expressions out as they are typed",
+  about: "evaluate expressions as they are typed",
   notes: `
 Where files are given, all names of the last one are known. A definition is kept for what follows; a line
 that ends with : or an open bracket goes on until an empty one. :type EXPRESSION says a type.`,
@@ -309,7 +314,7 @@ that ends with : or an open bracket goes on until an empty one. :type EXPRESSION
   run: async (given, world) => (await import("./repl/repl.ts")).repl(given, world),
 });
 
-/** Everything that `yichus` can be asked in a shell. */
+/** All commands of `yichus` in a shell. */
 export const yichusInShell: Program = {
   ...yichus,
   commands: [

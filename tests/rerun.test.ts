@@ -80,7 +80,7 @@ describe("a manifest that cannot be read", () => {
     [
       "a key twice",
       text.replace("{", '{"runs": [],'),
-      /^rerun: deploy-manifest\.json: \d+:\d+: the key "runs" stands here twice$/m,
+      /^rerun: deploy-manifest\.json: \d+:\d+: the key "runs" appears twice$/m,
     ],
     [
       "a path that leaves its folder",

@@ -5,7 +5,7 @@ import { costOfWhole } from "./whole.ts";
 
 const operations = 8190;
 
-/** Rounds for the compiler: after fewer of them, some still take half as long again. */
+/** Warm-up rounds for the JIT compiler; with fewer, some rounds still take 50% longer. */
 const warmUps = 6;
 
 /** Few accounts that many transfers touch, and many that few do. */
@@ -17,7 +17,7 @@ export const greedy = {
   ja: "型付き配列での貪欲ループ",
 };
 
-/** A batch as TigerBeetle takes one, from its text to the result's, over few accounts and over many. */
+/** Measures a batch of TigerBeetle's size, from its text to the result's, over few and over many accounts. */
 export const batchPart: Part = {
   name: "batch",
   figures: accountCounts.map(

@@ -10,10 +10,10 @@ import { batchOf, sourcesWith } from "./ledger.ts";
 const operations = 80_000;
 const accounts = 10_000;
 
-/** What each account starts with: so little that a third of the transfers is left out, and enough for all. */
+/** Initial balances: one that leaves a third of the transfers out, and one that is enough for all. */
 const balances = { contested: 60, plenty: 1000 };
 
-/** The bundled command on accounts that many want more of than there is. */
+/** Measures the bundled command on a batch that requests more than the accounts hold. */
 export const contestedPart: Part = {
   name: "contested",
   slow: true,

@@ -12,7 +12,7 @@ const read = (path: string): Source => ({
 
 type Policy = "none" | "parity";
 
-/** The demo's ledger with so many accounts in place of four, of which `a3` is the one with a cap. */
+/** Returns the demo's sources with `accounts` accounts instead of four. Account `a3` has the cap. */
 export function sourcesWith(
   accounts: number,
   { policy = "none", balance = 1000 }: { readonly policy?: Policy; readonly balance?: number } = {},
@@ -40,7 +40,7 @@ export function programWith(accounts: number, policy: Policy = "none"): Loaded {
   return load(withOwn(compilation, sources));
 }
 
-/** Transfers between accounts, the same on every run. Numerical Recipes' generator. */
+/** Returns pseudo-random transfers, the same on every run (the generator from Numerical Recipes). */
 export function batchOf(operations: number, accounts: number): string {
   let state = 2026;
   const next = (below: number): number => {
@@ -59,7 +59,7 @@ export function batchOf(operations: number, accounts: number): string {
   return JSON.stringify(rows);
 }
 
-/** The reference: keys are numbers, floors and caps are arrays, and nothing is explained or replayed. */
+/** Returns the reference: a greedy loop over typed arrays that neither explains nor replays. */
 export function reference({ keys, operations }: Question): () => number {
   const initial = Float64Array.from(keys, ({ initial: balance }) => Number(balance));
   const limit = (kind: string, none: number): Float64Array =>

@@ -12,17 +12,17 @@ import { costOfWhole } from "./whole.ts";
 const operations = 1_000_000;
 const accounts = 10_000;
 
-/** What the process that does it tells of itself. */
+/** The measurements that the child process prints. */
 const costSchema = z.strictObject({
   /** Milliseconds of its thread, and of the greedy loop over the same numbers. */
   thread: z.number(),
   reference: z.number(),
-  /** Bytes: the most that it had at once, and the batch's text. */
+  /** Peak memory and the size of the batch's text, in bytes. */
   peak: z.number(),
   text: z.number(),
 });
 
-/** A million transfers in a process of their own, whose peak memory is then theirs. */
+/** Measures a million transfers in a separate process, so that its peak memory is theirs alone. */
 export const millionPart: Part = {
   name: "million",
   slow: true,

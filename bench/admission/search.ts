@@ -12,7 +12,7 @@ const byHand = {
   ja: "型付き配列で順序を数える手書きコード",
 };
 
-/** What a search costs when operations stand in one component: every subset of them is looked at. */
+/** Measures the search over all subsets of one component. */
 export const searchPart: Part = {
   name: "search",
   figures: [
@@ -49,7 +49,7 @@ export const searchPart: Part = {
   },
 };
 
-/** The whole search: which subsets are allowed and reached, the order, exact counts; and by hand. */
+/** Returns two ways to count the safe orders: the solver's whole search, and the hand-written reference. */
 function searching(size: number): readonly (() => void)[] {
   const { program, ask } = programWith(4, "parity");
   const { requests } = readRequests(component(size), program);
@@ -67,7 +67,7 @@ function searching(size: number): readonly (() => void)[] {
   ];
 }
 
-/** Transfers that all touch `a3`, whose balance a policy keeps even; all amounts but two are even. */
+/** Returns transfers that all touch `a3`, whose balance a policy keeps even; all amounts but two are even. */
 function component(size: number): string {
   const rows = Array.from({ length: size }, (_, at) => {
     const other = `a${at % 3}`;

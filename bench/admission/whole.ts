@@ -10,7 +10,7 @@ import { reference } from "./ledger.ts";
 
 export type Problem = { readonly loaded: Loaded; readonly batch: string };
 
-/** So often the reference runs in a turn: once is too short for the clock. */
+/** The reference is repeated because one run is too short to time. */
 const referenceRepeats = 100;
 
 /**

@@ -1,9 +1,8 @@
 import { rowAt, type Separator } from "./split-rows.ts";
 
 /**
- * Gives each row of a text to `take`, split as `splitRows` does, so that a caller keeps no more of a table with a
- * million rows than it needs. Returns the number of the first row whose quotes are not in place; undefined where
- * all could be read.
+ * Passes each row to `take`, split as by `splitRows`, and keeps none in memory. Returns the number of the
+ * first row with a misplaced quote, or undefined.
  */
 export function eachRow(
   text: string,
@@ -31,7 +30,7 @@ export function eachRow(
   return undefined;
 }
 
-/** Tells where a character stands next, or the end of the text; each place is asked for from a later one. */
+/** Returns a function that finds the next occurrence of a character, or Infinity. Offsets must not decrease. */
 function nextOf(text: string, character: string): (from: number) => number {
   let next = -1;
   return (from) => {

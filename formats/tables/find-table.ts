@@ -43,7 +43,7 @@ export function findTable(
     : { ok: false, problem: found };
 }
 
-/** The heading of a table alone, for who reads the rows below it one by one. */
+/** Finds only the heading, for callers that read the rows one by one. */
 export function findHeading(
   text: string,
   isHeading: (cells: readonly string[], next: readonly string[]) => boolean,
@@ -78,7 +78,7 @@ function headingOf(cells: readonly string[]): readonly string[] {
   );
 }
 
-/** Spreadsheets write a separator for each column that was ever used. */
+/** Drops empty trailing cells: spreadsheets write a separator for each column that was ever used. */
 function withoutEmptyEnd(cells: readonly string[], least: number): readonly string[] {
   const last = cells.findLastIndex((cell) => cell.trim() !== "");
   return cells.slice(0, Math.max(last + 1, least));

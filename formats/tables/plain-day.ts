@@ -1,24 +1,24 @@
-/** What comes first in days such as 03/10/2026. */
+/** The first field in dates such as 03/10/2026. */
 export type DayOrder = "day" | "month";
 
 /**
- * Tells what comes first in days that were written by one hand: a number above 12 is no month. Nothing where none
- * of them tells; "both" where they disagree.
+ * Infers the field order of dates from one source, since a number above 12 cannot be a month. Returns
+ * undefined if all are ambiguous, and "both" if they disagree.
  */
 export function dayOrderOf(texts: Iterable<string>): DayOrder | "both" | undefined {
   let order: DayOrder | undefined;
   for (const text of texts) {
-    const told = orderIn(text);
-    if (told === undefined || told === order) continue;
+    const found = orderIn(text);
+    if (found === undefined || found === order) continue;
     if (order !== undefined) return "both";
-    order = told;
+    order = found;
   }
   return order;
 }
 
 /**
- * Writes a day as `2026-10-03`, however a spreadsheet or a person in a western language wrote it; a time behind it
- * is left out. Undefined for what is no day, and for one that nobody can read without knowing `order`.
+ * Normalises a date to `2026-10-03` and drops any time. Returns undefined if the text is not a date, or is
+ * ambiguous without `order`.
  */
 export function plainDay(text: string, order?: DayOrder): string | undefined {
   const typed = dayPart(text);
@@ -28,7 +28,7 @@ export function plainDay(text: string, order?: DayOrder): string | undefined {
   return calendarDay(year, month, day);
 }
 
-/** Whether nothing but the order of day and month is missing. */
+/** Returns whether nothing but the order of day and month is missing. */
 export function isUnclearDay(text: string): boolean {
   return plainDay(text) === undefined && plainDay(text, "day") !== undefined;
 }
@@ -38,7 +38,7 @@ const numbers = /^(\d{1,2}) ?([-/.]) ?(\d{1,2}) ?\2 ?(\d{4}|\d{2})\.?$/;
 const dayThenName = /^(?<day>\d{1,2})[-. ]+(?<name>[a-z]{3,9})[-., ]+(?<year>\d{4}|\d{2})$/i;
 const nameThenDay = /^(?<name>[a-z]{3,9})\.? (?<day>\d{1,2}),? (?<year>\d{4}|\d{2})$/i;
 
-/** Without the weekday before it and the time behind it. */
+/** Strips a leading weekday and a trailing time. */
 function dayPart(text: string): string {
   return text
     .slice(0, 100)
@@ -57,7 +57,7 @@ function orderIn(text: string): DayOrder | undefined {
 
 type Parts = { readonly year?: string; readonly month?: string; readonly day?: string };
 
-/** Where points part the numbers, the day comes first everywhere. */
+/** Parses a numeric date. With dots as separators, the day always comes first. */
 function withNumbers(typed: string, order: DayOrder | undefined): Parts | undefined {
   const [, first = "", sign, second = "", year = ""] = numbers.exec(typed) ?? [];
   if (sign === undefined) return undefined;
@@ -83,7 +83,7 @@ function withMonthName(typed: string): Parts | undefined {
   return at === -1 ? undefined : { year, month: String(at + 1), day };
 }
 
-/** A spreadsheet shows a day as days since 1899-12-30 where a cell is formatted as a number. */
+/** Parses a spreadsheet's serial date, which counts days since 1899-12-30. */
 function serialDay(typed: string): string | undefined {
   if (!/^[2-7]\d{4}(?:[.,]0+)?$/.test(typed)) return undefined;
   const start = Date.UTC(1899, 11, 30);

@@ -1,24 +1,24 @@
-/** The sign before the decimals of a number. */
+/** The decimal separator. */
 export type Point = "." | ",";
 
 /**
- * Tells which sign stands before decimals in numbers that were written by one hand. Nothing where none of them
- * tells, as `1,200` does not; "both" where they disagree.
+ * Infers the decimal separator of numbers from one source. Returns undefined if all are ambiguous, like
+ * `1,200`, and "both" if they disagree.
  */
 export function pointOf(texts: Iterable<string>): Point | "both" | undefined {
   let point: Point | undefined;
   for (const text of texts) {
-    const told = pointIn(unsigned(text).digits);
-    if (told === undefined || told === point) continue;
+    const found = pointIn(unsigned(text).digits);
+    if (found === undefined || found === point) continue;
     if (point !== undefined) return "both";
-    point = told;
+    point = found;
   }
   return point;
 }
 
 /**
- * Writes a number as programs do, `-1200.50`, whatever its signs for thousands, decimals and less than zero, and
- * in whatever digits. Undefined for what is no number, and for one that nobody can read without knowing `point`.
+ * Normalises a number to the form `-1200.50`. Returns undefined if the text is not a number, or is
+ * ambiguous without `point`.
  */
 export function plainNumber(text: string, point?: Point): string | undefined {
   const scientific = /^(.*\d)e([-+]?\d{1,2})$/i.exec(text.slice(0, lengthMax).trim());
@@ -33,10 +33,10 @@ export function plainNumber(text: string, point?: Point): string | undefined {
   return isNegative ? `-${plain}` : plain;
 }
 
-/** Longer ones are no amounts, and a pattern should not have to go over them. */
+/** Longer texts are not amounts; the limit keeps the regular expressions fast. */
 const lengthMax = 100;
 
-/** Takes off what stands around the digits: signs, the brackets of accountants, a currency's sign. */
+/** Strips signs, accounting brackets and currency symbols. */
 function unsigned(text: string): { readonly isNegative: boolean; readonly digits: string } {
   if (text.length > lengthMax) return { isNegative: false, digits: "" };
   const typed = text.normalize("NFKC").replaceAll(/[−‐–]/g, "-").trim();
@@ -49,7 +49,7 @@ function unsigned(text: string): { readonly isNegative: boolean; readonly digits
   return count > 1 ? { isNegative: false, digits: "" } : { isNegative: count === 1, digits };
 }
 
-/** The sign before decimals, where the number itself tells. */
+/** Returns the decimal separator if the number itself makes it clear. */
 function pointIn(digits: string): Point | undefined {
   const signs = digits.replaceAll(/[^.,]/g, "");
   const last = signs.at(-1);
@@ -61,7 +61,7 @@ function pointIn(digits: string): Point | undefined {
   return couldBeThousands ? undefined : last;
 }
 
-/** Thousands stand in threes, in India above the first three in twos. */
+/** Digits are grouped in threes; Indian notation uses twos after the last three. */
 const whole = {
   ".": /^\d+$|^\d{1,3}(?=([, '’]))(?:\1\d{2,3})*\1\d{3}$/,
   ",": /^\d+$|^\d{1,3}(?=([. '’]))(?:\1\d{2,3})*\1\d{3}$/,
@@ -69,7 +69,7 @@ const whole = {
 
 function withPoint(digits: string, point: Point | undefined): string | undefined {
   if (point === undefined) {
-    // Without a sign for decimals, only spaces and apostrophes are left to part thousands.
+    // With an unknown decimal separator, only spaces and apostrophes can group digits.
     return /^[\d '’]+$/.test(digits) ? withPoint(digits, ".") : undefined;
   }
   const [before = "", after, ...more] = digits.split(point);
@@ -80,8 +80,8 @@ function withPoint(digits: string, point: Point | undefined): string | undefined
 }
 
 /**
- * Moves the point of a plain number. Spreadsheets write a long number as `1.23457E+11`: its last digits are lost,
- * so it is none.
+ * Moves the decimal point. Returns undefined for a number like `1.23457E+11`, whose last digits a
+ * spreadsheet has dropped.
  */
 function shifted(plain: string | undefined, places: number): string | undefined {
   const [, sign = "", before = "", after = ""] = /^(-?)(\d+)\.?(\d*)$/.exec(plain ?? "") ?? [];

@@ -2,16 +2,15 @@ export type SavedText =
   | {
       readonly ok: true;
       readonly text: string;
-      /** Set where nothing in the file says how it was written, and this was taken for it. */
+      /** Set when the encoding was guessed. */
       readonly taken?: "Windows-1252";
     }
   /** `why` continues "cannot be read: ". */
   | { readonly ok: false; readonly why: string };
 
 /**
- * Reads the octets of a text as people save one: UTF-8 and UTF-16, with a byte order mark or without, or the
- * code page of western Windows. What could as well be of another code page is refused, unless `encoding` names
- * it. The mark is taken off.
+ * Decodes UTF-8, UTF-16 or Windows-1252, and removes a byte order mark. Refuses text that looks like
+ * another code page, unless `encoding` names it.
  */
 export function savedText(octets: Uint8Array, encoding?: string): SavedText {
   if (encoding !== undefined) return inEncoding(octets, encoding);
@@ -32,7 +31,7 @@ function inEncoding(octets: Uint8Array, encoding: string): SavedText {
     const text = decoded(octets, name);
     return text === undefined ? { ok: false, why: `it is no ${name} text` } : { ok: true, text };
   } catch {
-    const why = `"${encoding}" is no encoding; write one such as windows-1250 or shift_jis`;
+    const why = `"${encoding}" is not an encoding; give one such as windows-1250 or shift_jis`;
     return { ok: false, why };
   }
 }
@@ -45,7 +44,7 @@ function decoded(octets: Uint8Array, encoding: string): string | undefined {
   }
 }
 
-/** Tells UTF-16 by its mark, or by the zeros that every character of a table's commas and digits has. */
+/** Detects UTF-16 by its byte order mark, or by the zero bytes of ASCII characters. */
 function wideEncoding(octets: Uint8Array): "utf-16le" | "utf-16be" | undefined {
   const [first, second] = octets;
   if (first === 0xff && second === 0xfe) return "utf-16le";
@@ -69,8 +68,8 @@ function inWindows1252(octets: Uint8Array): string {
 }
 
 /**
- * What a western text never has: a character that the code page lacks, three letters in a row past ASCII,
- * as Cyrillic and Japanese give, signs in words, which are letters of Central Europe, and UTF-8 read so.
+ * Signs that text is not Windows-1252: an unassigned character, three non-ASCII characters in a row
+ * (Cyrillic, Japanese), symbols inside words (Central European letters), or misread UTF-8.
  */
 const strange =
   /[\x80-\x9f]|[\x80-\uffff]{3}|\p{L}[£¥¯³¹¼¾¿]|[£¥¯³¹¼¾]\p{L}|[Â-Å][\xa0-\xbf€‚ƒ„…†‡ˆ‰Š‹ŒŽ‘-”•–—˜™š›œžŸ]|â€/u;

@@ -11,10 +11,9 @@ export type SplitRows =
     };
 
 /**
- * Splits a text by RFC 4180, or with another separator, into its rows, each a list of its cells. Rows end as on
- * any system, and spaces may stand around quotes. A row that cannot be read, where a quote is not closed or
- * stands in the middle of a bare cell, is answered by its number, which counts from 1; so is the first row that
- * is one too many. With `most`, only so many rows are read.
+ * Splits text into rows of cells by RFC 4180, with any line ending and optional spaces around quotes.
+ * Reports the first row (from 1) that has a misplaced quote or exceeds `rowsMax`. Stops after `most` rows,
+ * if given.
  */
 export function splitRows(text: string, separator: Separator = ",", most?: number): SplitRows {
   const rows: (readonly string[])[] = [];
@@ -79,7 +78,10 @@ function cellAt(text: string, at: number, { end, bare, blanks }: Forms): Cell | 
   return { cell, end: found[0], next: found.index + found[0].length };
 }
 
-/** The offset behind the closing quote, or behind the text. A pattern over a long cell would need a stack as long. */
+/**
+ * Returns the offset after the closing quote, or one past the end. A regular expression would overflow the
+ * stack on a long cell.
+ */
 function quotedEnd(text: string, start: number): number {
   for (let at = start + 1; ; at += 2) {
     const quote = text.indexOf('"', at);

@@ -169,7 +169,7 @@ describe("a bound on a sum of keys", () => {
   test("is not called like a key, and adds up keys that there are", async () => {
     const named = edited(summed, spec, '"reserve"', '"B"');
     expect((await admitFiles(named)).problems).toContain(
-      'The bound "B" of a sum is called like a key.',
+      'The bound "B" of a sum has the same name as a key.',
     );
     const unknown = edited(summed, spec, '["B", "C"]', '["B", "Z"]');
     expect((await admitFiles(unknown)).problems).toContain(

@@ -14,21 +14,21 @@ import { Contradiction } from "./replay/replay.ts";
 import { type AdmissionFiles, resultInParts } from "./result/result.ts";
 import type { Tables } from "./tables.ts";
 
-/** A file with its own digest where its text was written in another encoding. */
+/** An input file. `sha256` is set when `text` was decoded or generated from other bytes. */
 export type GivenFile = Source & { readonly sha256?: string | undefined };
 
 export type Submission = {
   readonly sources: readonly GivenFile[];
-  /** Whether they were made from data, so that no handler in them is anybody's own. */
+  /** True when the sources were generated from a JSON declaration, so the user wrote no handlers. */
   readonly isDeclared?: boolean | undefined;
   readonly batch: GivenFile;
   /** What earlier batches have left out; a file of schema `yichus.deferred/1`. */
   readonly carried?: Source | undefined;
   /** The balances to start from, in place of those of the specification. */
   readonly state?: GivenFile | undefined;
-  /** The name of the file that the state after the write goes to; it is worked out only then. */
+  /** The path for the state after the write, which is encoded only if this is set. */
   readonly nextState?: string | undefined;
-  /** Loads what a state, or a batch that is no array of JSON, takes; without it there is neither. */
+  /** Loads support for states and for batches other than JSON arrays. Pages leave it out. */
   readonly tables?: (() => Promise<{ readonly tables: Tables }>) | undefined;
   readonly options: AdmitOptions;
 };
@@ -95,7 +95,7 @@ async function admitCompiled(compiled: Compiled, submission: Submission) {
   return { status: isClean(judged) ? 0 : 1, admission, deferred, nextState: next } as const;
 }
 
-/** What reads a state, and a batch that is no array of JSON, where there is one. */
+/** Loads the readers for a state and for a batch other than a JSON array, if the submission needs them. */
 async function readersOf({ batch, state, nextState, tables: load }: Submission) {
   const isAboutState = state !== undefined || nextState !== undefined;
   const isOther = !isJsonArray(batch);
@@ -107,7 +107,7 @@ async function readersOf({ batch, state, nextState, tables: load }: Submission) 
   };
 }
 
-/** Whether the batch begins as an array of JSON, which is read without `tables`. */
+/** Returns whether the batch begins as an array of JSON, which is read without `tables`. */
 function isJsonArray({ text }: Source): boolean {
   const [first = "["] = withoutMark(text.slice(0, 1000)).trimStart();
   return first === "[";

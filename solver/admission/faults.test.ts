@@ -160,12 +160,12 @@ const rows: readonly (readonly [string, (files: Files) => Files, string])[] = [
   [
     "a cell of another name",
     inSpec('"accounts"', '"balances"'),
-    'ledger.spec.bosatsu:16:1 The specification speaks of the cell "balances", but no package exports a cell of that name.',
+    'ledger.spec.bosatsu:16:1 The specification names the cell "balances", but no package exports a cell of that name.',
   ],
   [
     "a cell that is not exported",
     (files) => edited(files, handlers, "export (accounts, transfer)", "export transfer"),
-    'ledger.spec.bosatsu:16:1 The specification speaks of the cell "accounts", but no package exports a cell of that name.',
+    'ledger.spec.bosatsu:16:1 The specification names the cell "accounts", but no package exports a cell of that name.',
   ],
   [
     "a cell of another type",
@@ -228,7 +228,7 @@ describe("batches that are refused whole", () => {
       "a key twice",
       '"id": "t1",',
       '"id": "t1", "id": "t1",',
-      'batch-sample.json:2:17: the key "id" stands here twice.',
+      'batch-sample.json:2:17: the key "id" appears twice.',
     ],
     [
       "a duplicate id",

@@ -15,14 +15,14 @@ export type JudgeOptions = MeterOptions & {
   readonly searchBound: number;
   /** Greedy in arrival order, unless given. */
   readonly mode?: Mode;
-  /** What is run through the handlers; all, unless given. */
+  /** The orders to replay; `all` by default. */
   readonly replay?: ReplayOption;
-  /** Told of each stage as it begins, for who waits. */
+  /** Called as each stage begins, to show progress. */
   readonly onStage?: ((stage: Stage) => void) | undefined;
   readonly carried?: Queue | undefined;
-  /** Reads a batch that is no array of JSON. */
+  /** Returns the reader for a batch that is not a JSON array. */
   readonly readerFor?: ((program: Program) => BatchReader) | undefined;
-  /** Asks about a state that was given, or about keys that may be new, in place of \`asking\`. */
+  /** Replaces `askingTouched` when the caller reads or writes a state. */
   readonly askWith?: ((program: Program) => AskFrom) | undefined;
 };
 
@@ -38,7 +38,7 @@ export type Judged = ReadBatch & {
 
 type Stage = "compile" | "read" | "decide" | "replay" | "result";
 
-/** Packages that compile, with the library, and those of them that were given. */
+/** Compiled packages, including the library. `own` are the user's. */
 export type Compiled = Pick<Compilation, "packages" | "texts"> & {
   readonly own: Compilation["packages"];
 };
@@ -49,7 +49,7 @@ export function withOwn(compilation: Compilation, sources: readonly Source[]): C
   return { ...compilation, own };
 }
 
-/** An admission after the compiler. Throws a `FaultError` when program and batch do not fit. */
+/** Loads the program and judges one batch. Throws a `FaultError` if they do not fit together. */
 export function judge(compiled: Compiled, batch: string, options: JudgeOptions): Judged {
   return judgeWith(load(compiled, options), batch, options);
 }
@@ -71,7 +71,7 @@ function placesOf({ keys }: Question): ReadonlyMap<string, number> {
   return places;
 }
 
-/** A program that was loaded, for who judges many batches by it. */
+/** A program that is ready to judge batches. */
 export type Loaded = {
   readonly program: Program;
   readonly ask: Ask;
@@ -79,7 +79,7 @@ export type Loaded = {
   readonly start?: Start | undefined;
 };
 
-/** The batch becomes a question in numbers, which is decided and run through the real handlers. */
+/** Reads the batch, reduces it to numbers, decides it, and replays the decision through the handlers. */
 export function judgeWith(
   { program, ask, texts, start }: Loaded,
   batch: string,

@@ -6,8 +6,8 @@ import { otherReader } from "./batch/other-batches.ts";
 import { givenStates } from "./state/given-state.ts";
 
 /**
- * What tables, states and short results take. A page has none of these, so it loads none of it: who admits hands it
- * over, as `() => import("./tables.ts")`.
+ * Support for tables, states and compact results. Pages need none of it, so callers of `admit` pass `() =>
+ * import("./tables.ts")` when they do.
  */
 export const tables = { compactText, givenStates, otherReader, programOf, savedText, sha256Hex };
 

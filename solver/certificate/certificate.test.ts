@@ -19,7 +19,7 @@ test.for<readonly [string, readonly string[]]>([
   ["of nothing", [handlers]],
   ["all of them", [handlers]],
   ["none decided", []],
-  ["carried", ["that so many batches left each carried operation out", handlers]],
+  ["carried", ["that each carried operation has this age", handlers]],
   ["unknown key and broken bound", [handlers]],
   ["broken sum", [handlers]],
   ["broken property", ["that the state starts with a property broken", handlers]],

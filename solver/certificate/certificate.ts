@@ -9,7 +9,7 @@ import { type Ledger, ledgerOf, type Part } from "./ledger.ts";
 import { checkPrice, isEnumerated } from "./price.ts";
 import { checkWhole } from "./whole.ts";
 
-/** What re-adding an admission came to. */
+/** The outcome of checking a result. */
 export type Certified =
   /** Every claim that a sum can settle holds; `rerun` lists the claims that only a rerun settles. */
   | { readonly ok: true; readonly checked: number; readonly rerun: readonly string[] }
@@ -19,17 +19,15 @@ export type Certified =
 const parts: readonly Part[] = [checkKeys, checkComponents, checkDeferred, checkPrice, checkWhole];
 
 /**
- * Adds up an admission's result again, from nothing but its text: sums, intervals, refusals, orders,
- * counts and, for bounds, that nothing left out could be added. It knows nothing of how the result was
- * made and shares no code with it.
- *
- * Throws a zod error, or a SyntaxError, when the text is no such result at all.
+ * Recomputes a result from its text alone: sums, intervals, refusals, orders, counts and, for bounds, that
+ * nothing left out could be added. It shares no code with the solver. Throws a zod error or a SyntaxError
+ * if the text is not a result.
  */
 export function certify(text: string): Certified {
   return certifyAdmission(anyAdmissionSchema.parse(parsePlainJson(text)));
 }
 
-/** The same, of a result that was read already. */
+/** Checks a result that is already parsed. */
 export function certifyAdmission(admission: Admission): Certified {
   let checked = 0;
   const check: Check = (pointer, found, expected) => {
@@ -46,7 +44,7 @@ export function certifyAdmission(admission: Admission): Certified {
   }
 }
 
-/** What sums cannot settle, in sentences. */
+/** Lists the claims that only a rerun can confirm. */
 function needsRerun(ledger: Ledger): readonly string[] {
   const { components, operations, price, replay, carried } = ledger.admission;
   const reasons = operations.flatMap((each) =>
@@ -63,7 +61,7 @@ function needsRerun(ledger: Ledger): readonly string[] {
       operations.some(({ verdict }) => verdict === "refused"),
       "that the rules of the domain refuse these operations",
     ],
-    [carried !== undefined, "that so many batches left each carried operation out"],
+    [carried !== undefined, "that each carried operation has this age"],
     [
       price !== null && !isEnumerated(ledger),
       "that the sets of the price are as large as it says, and none is larger",

@@ -2,11 +2,11 @@ export type Claim = {
   /** RFC 6901, into the result. */
   readonly pointer: string;
   readonly found: unknown;
-  /** What should stand there, or in words what would do. */
+  /** The expected value, or a description of acceptable values. */
   readonly expected: unknown;
 };
 
-/** Leaves the checks at the first claim that does not hold; never leaves this folder. */
+/** Ends the checks at the first false claim; always caught in this folder. */
 export class Refuted extends Error {
   readonly claim: Claim;
   constructor(claim: Claim) {
@@ -15,10 +15,10 @@ export class Refuted extends Error {
   }
 }
 
-/** Refutes the result when the two are not the same JSON. `found` is what stands at the pointer. */
+/** Refutes the result unless both are the same JSON. `found` is the value at the pointer. */
 export type Check = (pointer: string, found: unknown, expected: unknown) => void;
 
-/** What to expect where several values would do, or none; nothing that can be found is the same. */
+/** A description of acceptable values. It never equals a found value, so comparing with it refutes. */
 export class Words {
   readonly words: string;
   constructor(words: string) {
@@ -26,12 +26,12 @@ export class Words {
   }
 }
 
-/** The value when it will do; else, in words, what would. */
-export function such<Value>(value: Value, will: boolean, words: string): Value | Words {
-  return will ? value : new Words(words);
+/** Returns the value if it is acceptable, and otherwise a description that refutes it. */
+export function such<Value>(value: Value, isAcceptable: boolean, words: string): Value | Words {
+  return isAcceptable ? value : new Words(words);
 }
 
-/** What to expect of a number that may be anything from `low` to `high`. */
+/** Returns the expectation for a number that must be between `low` and `high`. */
 export function within<Of extends number | bigint>(number: Of, low: Of, high: Of): Of | Words {
   if (low === high) return low;
   return such(number, number >= low && number <= high, `${low} to ${high}`);

@@ -2,7 +2,7 @@ import type { AdmissionComponent } from "@receipts/formats/admission.ts";
 import { type Check, such, Words, within } from "./claim.ts";
 import type { Ledger, Part } from "./ledger.ts";
 
-/** What is searched together, in which order it was admitted, and that nothing else had to be searched. */
+/** Checks each component's members and order, and that no other operation needed a search. */
 export const checkComponents: Part = (ledger, check) => {
   const { admission, places, admitted, decided } = ledger;
   const { components } = admission;

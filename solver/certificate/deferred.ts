@@ -18,7 +18,7 @@ type Held = AdmissionKey["debits"];
 /** How many holders a refusal names one by one. */
 const namedMax = 32;
 
-/** Every refusal from the holders it blames, so that nothing left out would fit; and what would fit. */
+/** Recomputes each refusal from its holders, and each range of admissible amounts. */
 export const checkDeferred: Part = (ledger, check) => {
   const isDrifted = ledger.admission.replay.drift !== null;
   for (const [at, operation] of ledger.admission.operations.entries()) {
@@ -55,7 +55,7 @@ function checkRefusal(ledger: Ledger, operation: Deferred, at: number, check: Ch
   else checkByProperty(ledger, operation, pointer, check);
 }
 
-/** That its property refuses it needs a rerun; the rest of what it says does not. */
+/** Checks the fields of a refusal by a property. Evaluating the property itself needs a rerun. */
 function checkByProperty(
   { admission: { components } }: Ledger,
   { id, why }: Deferred,
@@ -138,7 +138,7 @@ function refusals(
   });
 }
 
-/** The fewest holders that add up to the threshold; of equally few, the earliest. Null of too few. */
+/** Returns the fewest holders that reach the threshold, earliest on ties, or null if all together fall short. */
 function fewest(holders: Held, threshold: bigint): unknown {
   if (sum(holders) < threshold) return null;
   const left = holders.map(({ amount }) => BigInt(amount)).sort((a, b) => (a < b ? 1 : -1));
@@ -159,7 +159,7 @@ function fewest(holders: Held, threshold: bigint): unknown {
   return { count, ids };
 }
 
-/** Whether the change fits, alone, into the balances that this write leaves. */
+/** Returns whether the change fits, alone, into the balances that this write leaves. */
 export function fitsAtEnd({ keys }: Ledger, key: string, delta: string): boolean {
   const state = keys.get(key);
   const side = sideOf(delta);

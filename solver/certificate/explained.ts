@@ -3,10 +3,7 @@ import { boundRefusals, fitsAtEnd } from "./deferred.ts";
 import { ledgerOf } from "./ledger.ts";
 import { rangeOf } from "./range.ts";
 
-/**
- * An operation with all that is known of it. Where a short result only says that a bound left it out, the reasons
- * are added up from the numbers that it holds, as a certificate adds them up. Undefined where there is none of this id.
- */
+/** Returns the operation with this id, if any, and recomputes the explanation that a compact result omits. */
 export function explained(admission: Admission, id: string): AdmissionOperation | undefined {
   const at = admission.operations.findIndex((each) => each.id === id);
   const operation = admission.operations[at];

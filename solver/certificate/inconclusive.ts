@@ -4,7 +4,7 @@ import { type Ledger, roomUnder, touchedBy } from "./ledger.ts";
 
 type Inconclusive = Extract<AdmissionOperation, { readonly verdict: "inconclusive" }>;
 
-/** Why nothing was said of an operation, as far as the result itself shows it. */
+/** Checks the reason for an inconclusive verdict, as far as the result shows it. */
 export function checkInconclusive(
   ledger: Ledger,
   inconclusive: Inconclusive,
@@ -28,7 +28,7 @@ export function checkInconclusive(
       check(`${pointer}/reason`, reason, new Words("another reason, since nothing drifted"));
       return;
     case "unknown key":
-      // Which names are near, only the state says.
+      // Suggestions cannot be checked without the state.
       check(`${pointer}/about`, about, {
         key: unknown[0],
         keys: unknown,
@@ -57,7 +57,7 @@ export function checkInconclusive(
   }
 }
 
-/** That a property does not hold at the start needs a rerun; a bound is seen here. */
+/** Checks the bounds that the initial state breaks. Broken properties need a rerun. */
 function checkStart(
   ledger: Ledger,
   { reason, about, footprint }: Inconclusive,
@@ -69,7 +69,7 @@ function checkStart(
   const bounds = [...new Set(broken.flatMap((key) => brokenAtStart(ledger, key)))];
   const { violated = [], key = "" } = about;
   const properties = new Set(violated.filter((name) => !isBound(ledger, name)));
-  // Of a property, nothing tells which of the keys it was that it reads.
+  // The result does not show which of these keys a property reads.
   const [first] = properties.size === 0 ? broken : touched.filter((each) => each === key);
   const left = [...bounds];
   const named = violated.map((name) => (properties.delete(name) ? name : left.shift()));
@@ -81,7 +81,7 @@ function checkStart(
   check(`${pointer}/reason`, reason, `initial state violates ${violated[0]}`);
 }
 
-/** The bounds that the key's initial balance breaks. */
+/** Returns the bounds that the key's initial balance breaks. */
 export function brokenAtStart({ keys }: Ledger, key: string): readonly string[] {
   const state = keys.get(key);
   return (state?.bounds ?? []).flatMap((bound) =>
@@ -89,7 +89,7 @@ export function brokenAtStart({ keys }: Ledger, key: string): readonly string[] 
   );
 }
 
-/** Whether a name that is violated is that of a bound; else it is a property's. */
+/** Returns whether the name belongs to a bound rather than a property. */
 export function isBound({ admission }: Ledger, name: string): boolean {
   return admission.keys.some(({ bounds }) => bounds.some((bound) => bound.name === name));
 }

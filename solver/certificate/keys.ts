@@ -11,7 +11,10 @@ import {
   sum,
 } from "./ledger.ts";
 
-/** Holders, sums and intervals of each key; that bounds hold in every order; what would do for all. */
+/**
+ * Checks each key's holders, final balance, interval and `independentIff`, and that its bounds hold in
+ * every order.
+ */
 export const checkKeys: Part = ({ admission, decided, isDecided }, check) => {
   checkSums(admission, check);
   const admitted = heldBy(decided.filter(({ verdict }) => verdict === "admitted"));
@@ -26,7 +29,7 @@ export const checkKeys: Part = ({ admission, decided, isDecided }, check) => {
     check(`${pointer}/interval`, key.interval, { low: String(low), high: String(high) });
     check(`${pointer}/final`, key.final, String(low + high - BigInt(key.initial)));
     for (const [place, bound] of key.bounds.entries()) {
-      // A bound that is broken before anything runs is told of at the operations that it stops.
+      // A bound that is broken from the start is reported on the operations that it stops.
       const balance =
         debits.length + credits.length === 0 ? undefined : { debits: low, credits: high };
       const end = balance?.[limitedSide(bound)];
@@ -44,7 +47,7 @@ export const checkKeys: Part = ({ admission, decided, isDecided }, check) => {
 
 type Held = Pick<AdmissionKey, Side>;
 
-/** What the operations change each key by, in arrival order. */
+/** Returns a lookup of each key's debits and credits, in arrival order. */
 function heldBy(operations: readonly AdmissionOperation[]): (key: string) => Held {
   const held = new Map<string, Held>();
   const heldOn = (key: string): Held => held.get(key) ?? { debits: [], credits: [] };
@@ -58,7 +61,7 @@ function heldBy(operations: readonly AdmissionOperation[]): (key: string) => Hel
   return heldOn;
 }
 
-/** Within which initial balance all operations asked for, refused ones too, keep the key's bounds. */
+/** Returns the initial balances for which all decided operations, even deferred ones, keep the key's bounds. */
 function independentRange({ initial, bounds }: AdmissionKey, asked: Held): unknown {
   const left = (side: Side): bigint | undefined =>
     leastOf(
@@ -73,7 +76,7 @@ function independentRange({ initial, bounds }: AdmissionKey, asked: Held): unkno
   };
 }
 
-/** A sum is called after its bound, starts with the sum of its keys, and changes as they do together. */
+/** Checks that each sum is named after its bound, and starts and changes as the total of its keys. */
 function checkSums({ keys, operations }: Admission, check: Check): void {
   for (const [at, { key: name, sumOf, initial, bounds }] of keys.entries()) {
     if (sumOf === undefined) continue;

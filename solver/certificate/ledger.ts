@@ -4,7 +4,7 @@ import { type Check, such } from "./claim.ts";
 /** An operation with a verdict. */
 export type Decided = Extract<AdmissionOperation, { readonly verdict: "admitted" | "deferred" }>;
 
-/** The result, and what is looked up in it again and again. */
+/** A result with indexes for the checks. */
 export type Ledger = {
   readonly admission: Admission;
   readonly keys: ReadonlyMap<string, AdmissionKey>;
@@ -13,13 +13,13 @@ export type Ledger = {
   /** Those of the keys that are sums of others. */
   readonly sums: readonly AdmissionKey[];
   readonly decided: readonly Decided[];
-  /** Whether verdicts were given, if only on no operations at all, and not taken back by a drift. */
+  /** False after a drift, and when a non-empty batch is entirely inconclusive. */
   readonly isDecided: boolean;
   /** Ids of admitted operations, in arrival order. */
   readonly admitted: readonly string[];
 };
 
-/** One part of the check; refutes by `check`. */
+/** One group of checks. */
 export type Part = (ledger: Ledger, check: Check) => void;
 
 export type Side = "debits" | "credits";
@@ -32,12 +32,12 @@ export function sizeOf(delta: string): bigint {
   return BigInt(delta.replace("-", ""));
 }
 
-/** The side that a bound stands against. */
+/** Returns the side that a bound restricts. */
 export function limitedSide({ kind }: { readonly kind: string }): Side {
   return kind === "at_least" ? "debits" : "credits";
 }
 
-/** What a bound leaves of a balance. */
+/** Returns the room between a balance and a bound; negative if the bound is broken. */
 export function roomUnder(
   balance: string,
   bound: { readonly kind: string; readonly limit: string },
@@ -50,7 +50,7 @@ export function sum(holders: readonly { readonly amount: string }[]): bigint {
   return holders.reduce((total, { amount }) => total + BigInt(amount), 0n);
 }
 
-/** Undefined of none. */
+/** Returns the minimum, or undefined for an empty list. */
 export function leastOf(numbers: readonly bigint[]): bigint | undefined {
   const [first, ...others] = numbers;
   return others.reduce(
@@ -59,7 +59,7 @@ export function leastOf(numbers: readonly bigint[]): bigint | undefined {
   );
 }
 
-/** The keys of a footprint and the sums that they are part of. */
+/** Returns the keys of a footprint and the sums that they are part of. */
 export function touchedBy(
   { sums }: Pick<Ledger, "sums">,
   footprint: readonly string[],
@@ -68,7 +68,7 @@ export function touchedBy(
   return [...footprint, ...touched.map(({ key }) => key)];
 }
 
-/** Checks that names are unique and effects well formed, on which all else rests. */
+/** Indexes a result, and checks that names are unique and effects well formed, which all other checks assume. */
 export function ledgerOf(admission: Admission, check: Check): Ledger {
   const keys = new Map<string, AdmissionKey>();
   for (const [at, key] of admission.keys.entries()) {
@@ -93,7 +93,10 @@ export function ledgerOf(admission: Admission, check: Check): Ledger {
   return ledger;
 }
 
-/** That each key is named once, is one where there is a verdict, and changes if an effect says so. */
+/**
+ * Checks that footprint keys are unique and, if the operation is decided, exist; and that effects are
+ * non-zero changes of them.
+ */
 function checkEffects(ledger: Ledger, operation: AdmissionOperation, check: Check): void {
   const { id, footprint, effects, verdict } = operation;
   const pointer = `/operations/${ledger.places.get(id)}`;

@@ -2,7 +2,7 @@ import type { Admission } from "@receipts/formats/admission.ts";
 import { Words, within } from "./claim.ts";
 import { type Decided, type Ledger, limitedSide, type Part } from "./ledger.ts";
 
-/** What the guarantees cost: counted again, and for few operations looked for in every subset. */
+/** Checks the price by recounting and, for few operations, by trying every subset. */
 export const checkPrice: Part = (ledger, check) => {
   const { admission, admitted, decided, isDecided } = ledger;
   const { price, mode } = admission;
@@ -14,7 +14,7 @@ export const checkPrice: Part = (ledger, check) => {
   const size = admitted.length;
   const all = decided.length;
   check("/price/admitted", price.admitted, size);
-  // A largest set was asked for, and only where none is known to be one may it be smaller.
+  // In maximum mode the admitted set must be a largest one, unless the proof is only a bound.
   const most = mode === "maximum" && bestAnyOrder.proof !== "bound" ? size : all;
   check("/price/bestAnyOrder/size", bestAnyOrder.size, within(bestAnyOrder.size, size, most));
   // What is safe in any order is so in a fixed one.
@@ -28,10 +28,10 @@ export const checkPrice: Part = (ledger, check) => {
   check("/price/bestFixedOrder", bestFixedOrder, { size: fixedOrder, proof: "table" });
 };
 
-/** Up to so many operations, every subset is looked at. */
+/** The most operations for which every subset is tried. */
 const enumeratedMax = 12;
 
-/** Whether the largest sets of the price can be found again: no property judges, and there are few. */
+/** Returns whether the largest sets can be recomputed: there are few operations and no properties. */
 export function isEnumerated({
   admission,
   decided,
@@ -51,7 +51,7 @@ function initialBalances({ keys }: Admission): Map<string, bigint> {
   return new Map(keys.map(({ key, initial }) => [key, BigInt(initial)]));
 }
 
-/** Whether balances are within all bounds of the keys that they are listed for. */
+/** Returns a test of whether the given balances keep their keys' bounds. */
 function withinBounds({ keys }: Admission): (balances: Balances) => boolean {
   const bounds = new Map(
     keys.map(({ key, bounds }) => [
@@ -67,7 +67,7 @@ function withinBounds({ keys }: Admission): (balances: Balances) => boolean {
   return (balances) => [...balances].every(([key, balance]) => holds(balance, key));
 }
 
-/** One by one in arrival order, each kept when the balances after it are within bounds. */
+/** Counts the operations that fit when applied one by one in arrival order. */
 function countSerial({ admission, decided }: Ledger): number {
   const isWithin = withinBounds(admission);
   const balances = initialBalances(admission);
@@ -81,7 +81,7 @@ function countSerial({ admission, decided }: Ledger): number {
   return count;
 }
 
-/** The changed balances alone. */
+/** Returns the new balances of the changed keys only. */
 function changed(from: Balances, changes: readonly Change[]): Balances {
   const balances = new Map<string, bigint>();
   for (const { key, delta } of changes) {
@@ -91,7 +91,7 @@ function changed(from: Balances, changes: readonly Change[]): Balances {
 }
 
 /**
- * The sizes of the largest sets: one whose bounds hold with all its debits and no credit, and with all
+ * Returns the sizes of the largest sets: one whose bounds hold with all its debits and no credit, and with all
  * its credits and no debit; and one with an order in which every state is within bounds.
  */
 function largestSets({ admission, decided }: Ledger): {
@@ -111,7 +111,7 @@ function largestSets({ admission, decided }: Ledger): {
     const credits = all.filter(({ delta }) => delta > 0n);
     const isSafe = [debits, credits].every((side) => isWithin(changed(initial, side)));
     if (isSafe) anyOrder = Math.max(anyOrder, inside.length);
-    // With one more in place of one less, it is a subset that was not looked at yet.
+    // Flipping an unset bit gives a superset, which is not marked yet and so does no harm.
     const isReached = changes.some((_, at) => reached[subset ^ (1 << at)] === true);
     reached[subset] = isReached && isWithin(changed(initial, all));
     if (reached[subset]) fixedOrder = Math.max(fixedOrder, inside.length);

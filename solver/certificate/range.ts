@@ -11,14 +11,14 @@ import {
   sum,
 } from "./ledger.ts";
 
-/** Whether earlier operations alone decide on each one: nothing is searched, and the first comes first. */
+/** Returns whether each verdict depends only on earlier operations: greedy mode without a search. */
 export function isByArrival({ admission: { components, mode } }: Ledger): boolean {
   return mode === "greedy" && components.every(({ searched }) => !searched);
 }
 
 /**
- * Within which size, counted against its direction as negative, the operation is admitted; undefined
- * when a property judges it, or its changes have several sizes or none.
+ * Returns the range of amounts for which the operation is admitted; negative amounts move the other way.
+ * Returns undefined if a property judges it or its changes do not have exactly one size.
  */
 export function rangeOf(ledger: Ledger, operation: Decided, at: number): AdmittedIff | undefined {
   const { effects, id, path } = operation;
@@ -47,7 +47,7 @@ export function rangeOf(ledger: Ledger, operation: Decided, at: number): Admitte
   };
 }
 
-/** How many of the holders arrived before the operation at `at`. */
+/** Returns how many of the holders arrived before the operation at `at`. */
 export function arrivedBefore(
   { places }: Ledger,
   held: AdmissionKey["debits"],

@@ -13,7 +13,7 @@ import {
   withoutRule,
 } from "../admission/cases/demo.testing.ts";
 
-/** Results of all kinds, made by the real `admit`: what the certificate has to take, and to defend. */
+/** Results of all kinds from the real `admit`. The certificate must accept them and reject tampered copies. */
 
 const escrow = withoutRule(miniLedger);
 const parity = withoutRule(parityLedger);
@@ -106,7 +106,7 @@ export const ledgers: Readonly<Record<string, Files>> = {
   summed: summed(220),
 };
 
-/** The age of each operation that was left out before, then what is new. */
+/** Adds a queue of `waiting` transfers with these ages, and a batch of `fresh` ones. */
 function withCarried(files: Files, ages: readonly number[], waiting: string, fresh: string): Files {
   const operations = transfers(waiting).map((each, at) => ({ ...each, age: ages[at] }));
   return withFile(
@@ -181,7 +181,7 @@ export const resultNames: readonly string[] = Object.keys(asked);
 
 const made = new Map<string, Promise<string>>();
 
-/** The text of a result of that name; made once. Throws when the sources or the batch are refused. */
+/** Returns the text of a result of that name; made once. Throws when the sources or the batch are refused. */
 export function namedResult(name: string): Promise<string> {
   const [files = new Map(), options] = asked[name] ?? [];
   const known = made.get(name) ?? resultFor(files, options);
@@ -189,12 +189,12 @@ export function namedResult(name: string): Promise<string> {
   return known;
 }
 
-/** The text of the result of transfers that only bounds judge. */
+/** Returns the text of the result of transfers that only bounds judge. */
 export function transfersResult(text: string, options?: Options): Promise<string> {
   return resultFor(batch(escrow, text), options);
 }
 
-/** So many transfers of one, then the last one. */
+/** Returns `count` transfers of 1, followed by `last`. */
 export function onesThen(count: number, last: string): string {
   return [...Array.from({ length: count }, () => "A>B:1"), last].join(" ");
 }

@@ -14,7 +14,7 @@ const open: readonly (readonly [string, RegExp])[] = [
     "that these operations came in this order",
     /^\/operations(\/\d+(\/(id|operation|input|footprint|effects)\b.*)?)?$/,
   ],
-  ["that so many batches left each carried operation out", /^\/operations\/\d+\/age$/],
+  ["that each carried operation has this age", /^\/operations\/\d+\/age$/],
   ["that the sets of the price are as large as it says", /^\/price\//],
   [
     "that the properties hold in the order given",

@@ -16,8 +16,8 @@ const tags: readonly (readonly string[])[] = [
 ];
 
 /**
- * Every place of a document changed in every way of its kind: numbers by one, texts, tags and truths to
- * others, items and fields taken out, put in twice, exchanged, or taken from a neighbour, and null.
+ * Yields every small change to a document: numbers off by one, other strings, tags and booleans, null, and
+ * items or fields removed, doubled, moved or copied from a neighbour.
  */
 export function* tamperings(json: unknown): Generator<Tampering> {
   for (const { path, value } of places(json, [])) {
@@ -40,7 +40,7 @@ function* places(value: unknown, path: readonly string[]): Generator<Place> {
   for (const [name, part] of Object.entries(value)) yield* places(part, [...path, name]);
 }
 
-/** What else could stand in a place. */
+/** Returns replacements for a value. */
 function others(value: unknown): readonly unknown[] {
   if (value === null) return ["0", "t1", 0, { count: 0, ids: [] }];
   if (typeof value === "boolean") return [!value, null];
@@ -53,7 +53,7 @@ function others(value: unknown): readonly unknown[] {
 
 type OtherPart = readonly [part: string | undefined, what: string, value: unknown];
 
-/** The list or object with one part less, more or elsewhere: which part it is, and how it was changed. */
+/** Yields the list or object with one part removed, added or moved. */
 function* otherParts(value: unknown): Generator<OtherPart> {
   if (Array.isArray(value)) yield* otherItems(value);
   else if (typeof value === "object" && value !== null) {
@@ -76,7 +76,7 @@ function* otherItems(list: readonly unknown[]): Generator<OtherPart> {
   }
 }
 
-/** The fields that other items of the list have and this one has not. */
+/** Returns the fields that other items of the list have and this one has not. */
 function missingFields(item: unknown, list: readonly unknown[]): ReadonlyMap<string, unknown> {
   const missing = new Map<string, unknown>();
   if (typeof item !== "object" || item === null) return missing;
@@ -87,7 +87,7 @@ function missingFields(item: unknown, list: readonly unknown[]): ReadonlyMap<str
   return missing;
 }
 
-/** The document with another value at the pointer, which leads somewhere; without it by `undefined`. */
+/** Returns a copy with another value at an existing pointer; `undefined` removes the value. */
 export function withValue(json: unknown, pointer: string, value: unknown): unknown {
   return changed(json, pointer.split("/").slice(1), () => value);
 }

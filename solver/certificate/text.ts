@@ -1,6 +1,6 @@
 import type { Certified } from "./certificate.ts";
 
-/** What the check found, for people. */
+/** Formats the outcome for a terminal. */
 export function certifiedText(certified: Certified): string {
   if (!certified.ok) {
     const { pointer, found, expected } = certified.claim;

@@ -3,7 +3,7 @@ import { starvingAge } from "@receipts/formats/batch.ts";
 import { type Check, such, Words, within } from "./claim.ts";
 import type { Ledger, Part } from "./ledger.ts";
 
-/** The counts of the whole: rounds and replay; and what waits. */
+/** Checks the counts of rounds and replay, and the carried operations. */
 export const checkWhole: Part = (ledger, check) => {
   const { admission, admitted } = ledger;
   const size = admitted.length;
@@ -81,14 +81,14 @@ function checkDrift({ admission, keys }: Ledger, drift: Drift, check: Check): vo
     .flatMap(({ effects }) => effects.filter((effect) => effect.key === key))
     .reduce((total, { delta }) => total + BigInt(delta), BigInt(state?.initial ?? 0));
   const isKey = state !== undefined && state.sumOf === undefined;
-  // Of a state that was given, the result lists the keys that the batch touches and no other.
+  // With a given state, the result lists only the keys that the batch touches.
   const isListed = isKey || admission.state === undefined;
   const declared = isKey ? String(balance) : null;
   check("/replay/drift/expected", expected, isListed ? declared : expected);
   check("/replay/drift/got", got, such(got, got !== expected, "another balance"));
 }
 
-/** Carried operations come first, and those that starve are named. */
+/** Checks that carried operations come first and that starving ones are listed. */
 function checkCarried({ operations, carried, starving }: Admission, check: Check): void {
   let mayBeCarried = carried !== undefined;
   const starved: string[] = [];

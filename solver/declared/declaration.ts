@@ -3,7 +3,10 @@ import * as z from "zod";
 
 const name = z
   .string()
-  .regex(/^[a-z][A-Za-z0-9_]*$/, "a name of letters, digits and _ that begins small");
+  .regex(
+    /^[a-z][A-Za-z0-9_]*$/,
+    "a name of letters, digits and _ that begins with a lower-case letter",
+  );
 const limit = z.union([z.int(), z.string().regex(/^-?\d+$/), z.bigint()]);
 
 const operation = z
@@ -26,7 +29,7 @@ const bound = z
   .strictObject({
     atLeast: limit.optional(),
     atMost: limit.optional(),
-    /** The only key that it is about, or keys whose sum is meant; all keys unless said. */
+    /** One key, or keys whose sum is bounded. By default the bound applies to every key. */
     key: z.string().optional(),
     sumOf: z.array(z.string()).optional(),
   })
@@ -36,20 +39,17 @@ const bound = z
   )
   .refine(({ key, sumOf }) => key === undefined || sumOf === undefined, "either key or sumOf");
 
-/**
- * What operations take from balances and add to them, within which limits, where this is all that there is to say:
- * no handler, and no program.
- */
+/** Operations and limits declared as JSON, for domains that need no handlers. */
 const declarationSchema = z.strictObject({
   operations: z.record(name, operation),
   limits: z.record(z.string().min(1), bound).default({}),
-  /** What a key starts with that the state does not have; it is unknown unless said. */
+  /** The initial balance of keys that the state lacks. Without it they are unknown. */
   newKeys: limit.optional(),
 });
 
 export type Declaration = z.output<typeof declarationSchema>;
 
-/** Reads a declaration; a text is why it is none, with the place. */
+/** Reads a declaration, or returns an error message with its location. */
 export function readDeclaration(text: string): Declaration | string {
   const read = readPlainJson(text);
   if (!read.ok) return `${read.problem.line}:${read.problem.column}: ${read.problem.message}`;

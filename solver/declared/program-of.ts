@@ -4,7 +4,10 @@ import type { Source } from "../bosatsu/tree/source.ts";
 import { readDeclaration } from "./declaration.ts";
 import { programText } from "./program-text.ts";
 
-/** Makes a program of a file that declares operations as data, under its own path and digest; others stay. */
+/**
+ * Turns a JSON declaration into Bosatsu source, keeping its path and digest. Returns other files
+ * unchanged, and a message on error.
+ */
 export async function programOf(source: Source): Promise<GivenFile | string> {
   const { path, text } = source;
   if (!path.endsWith(".json")) return source;

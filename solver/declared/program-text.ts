@@ -1,6 +1,6 @@
 import type { Declaration } from "./declaration.ts";
 
-/** What a program may say besides, where somebody is to go on with it. */
+/** Additions to the generated program, mainly for templates that a user will edit. */
 export type Wording = {
   readonly package: string;
   /** What it is about, in a comment at its top. */
@@ -11,7 +11,7 @@ export type Wording = {
   readonly effects?: Readonly<Record<string, string>>;
   /** Definitions that these need. */
   readonly helpers?: string;
-  /** By operation and field: what the field starts with when it is left out. */
+  /** Default values, by field name. */
   readonly defaults?: Readonly<Record<string, string>>;
 };
 
@@ -49,7 +49,7 @@ balances = cell("balances", opening)`,
   return `${parts.join("\n\n")}\n`;
 }
 
-/** `reserve_seat` is made of a `ReserveSeat`. */
+/** Turns `reserve_seat` into `ReserveSeat`. */
 function typeName(operation: string): string {
   return operation.replaceAll(/(?:^|_)([a-z0-9])/g, (_, letter: string) => letter.toUpperCase());
 }
@@ -95,7 +95,7 @@ def with_change(now: Dict[String, Int], key: String, by: Int) -> Dict[String, In
     case None: ${otherwise}`;
 }
 
-/** A pattern that gives the fields that are needed, and leaves the others out. */
+/** Returns a pattern that binds only the needed fields. */
 function patternOf(name: string, operation: Operation, needed: readonly string[]): string {
   const fields = fieldsOf(operation).map((field) => (needed.includes(field) ? field : "_"));
   return `${typeName(name)}(${fields.join(", ")})`;
@@ -151,7 +151,7 @@ ${bounds.join("")}  ],
 }`;
 }
 
-/** A text in quotes; `${` would begin an expression. */
+/** Quotes a string and escapes `${`, which would begin an interpolation. */
 function literal(text: string): string {
   return JSON.stringify(text).replaceAll("${", "\\${");
 }

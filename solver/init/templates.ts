@@ -8,7 +8,7 @@ type Template = {
   /** Tables: the balances to start from, and a batch of which not all can be admitted. */
   readonly balances: string;
   readonly batch: string;
-  /** What one changes first, a line each. */
+  /** Suggested first edits, one per line. */
   readonly change: readonly [string, string, string];
 };
 
@@ -121,7 +121,7 @@ export const templateNames = ["transfer", "seats", "budget", "quota", "points"] 
 
 type TemplateName = (typeof templateNames)[number];
 
-/** The files of a working folder by name. */
+/** Returns the files of a working folder by name. */
 export function filesOf(name: TemplateName): ReadonlyMap<string, string> {
   const { declaration, wording, balances, batch, change }: Template = templates[name];
   const rows = balances.trimEnd().split("\n").slice(1);
@@ -158,7 +158,7 @@ ${about}
 
 \`\`\`sh
 yichus admit . --batch batch.csv --state balances.csv --next-state after.csv --explain
-yichus hunt .      # looks for a batch on which the handlers do other than declared
+yichus hunt .      # looks for a batch on which the handlers depart from the specification
 yichus test .
 yichus watch . --batch batch.csv --state balances.csv   # decides again on every save
 \`\`\`

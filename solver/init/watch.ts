@@ -3,13 +3,10 @@ import { dirname } from "node:path";
 import { CannotRun, type World } from "@receipts/command-line/world.ts";
 import { whyNot } from "@receipts/disk/why.ts";
 
-/** Milliseconds in which several files are saved together. */
-const together = 100;
+/** Milliseconds to wait, so that files saved together cause one run. */
+const debounceMs = 100;
 
-/**
- * Does some work now, and again whenever a file changes that lies beside one of these or in one of these folders.
- * Ends when the process is told to.
- */
+/** Runs `work` now and after every change in these folders or beside these files. Never returns. */
 export async function watching(
   paths: readonly string[],
   { files, error }: Pick<World, "files" | "error">,
@@ -39,6 +36,6 @@ export async function watching(
       error(`${fault.message}\n`);
     }
     await changed;
-    await new Promise((resolve) => setTimeout(resolve, together));
+    await new Promise((resolve) => setTimeout(resolve, debounceMs));
   }
 }

@@ -25,7 +25,7 @@ type Options = {
   readonly warn: boolean;
 };
 
-/** Says which operations can be applied as one write and why not the rest, and gives the exit status. */
+/** Runs `yichus admit` and returns its exit status. */
 export async function admitBatch(options: Options, world: World): Promise<number> {
   const given = await readGiven(options, world.files);
   if (Array.isArray(given)) return reportFaults(world, given);
@@ -84,7 +84,7 @@ function* inBlocks(pieces: Iterable<string>): Generator<string> {
 
 type Given = Pick<Submission, "sources" | "isDeclared" | "batch" | "carried" | "state">;
 
-/** Reads all files that a batch is decided by; or says what is wrong with the first that cannot be read. */
+/** Reads all input files, or returns error messages. */
 async function readGiven(options: Options, files: Files): Promise<Given | string[]> {
   const reading = readSources(files, options.paths);
   if (!reading.ok) return [...reading.faults];
@@ -103,7 +103,7 @@ async function readGiven(options: Options, files: Files): Promise<Given | string
 
 type ReadSaved = ReadText | { readonly ok: true; readonly source: GivenFile };
 
-/** A file as a spreadsheet or a shell saves it, also in another encoding than UTF-8. */
+/** Reads a file, falling back to the encodings that spreadsheets and shells use. */
 async function readSaved(
   files: Files,
   path: string,
@@ -121,7 +121,7 @@ async function readSaved(
 
 type Declared = Pick<Submission, "sources" | "isDeclared">;
 
-/** Makes programs of files that declare operations as data; a text is why it cannot. */
+/** Turns JSON declarations into Bosatsu sources, or returns an error message. */
 async function withDeclared(
   sources: readonly Source[],
   load: Submission["tables"],

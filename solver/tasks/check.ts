@@ -15,7 +15,7 @@ type Options = {
   readonly format: "text" | "json";
 };
 
-/** Says everything that is wrong with some packages, and gives the exit status. */
+/** Prints the errors and lints of packages and returns the exit status. */
 export function check(options: Options, world: World): 0 | 2 {
   const reading = readSources(world.files, options.paths);
   if (!reading.ok) return reportFaults(world, reading.faults);
@@ -45,9 +45,9 @@ function reportText(
 }
 
 /**
- * One object with every problem. `line` and `column` count from 1, `region` are offsets from the start
- * of the file to the first unit after; all of them count UTF-16 code units. `hint` is null where there
- * is none. Whether a lint counted is for the exit status to say.
+ * Returns one JSON object with every problem. `line` and `column` count from 1, `region` are offsets from
+ * the start of the file to the first unit after; all of them count UTF-16 code units. `hint` is null where
+ * there is none. Whether a lint counted is for the exit status to say.
  */
 export function diagnosticsText(compilation: Compilation): string {
   return canonicalText({

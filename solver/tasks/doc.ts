@@ -18,10 +18,7 @@ type Options = {
   readonly format: "text" | "json";
 };
 
-/**
- * Writes the reference of some packages from their comments, those of the library first. Gives the exit
- * status.
- */
+/** Writes a reference from the comments of packages, library first, and returns the exit status. */
 export function documentPackages({ what, result, format }: Options, world: World): 0 | 2 {
   const isName = (it: string) =>
     /^[A-Z]\w*(\/\w+)*$/.test(it) && world.files.kind(it) === undefined;

@@ -21,7 +21,7 @@ type Options = {
   readonly steps: number | undefined;
 };
 
-/** Works out a top-level value or an expression, says it, and gives the exit status. */
+/** Evaluates and prints a top-level value or an expression, and returns the exit status. */
 export async function evalValue(options: Options, world: World): Promise<0 | 2> {
   const shown = await show(options, world);
   if (!shown.ok) return reportFaults(world, shown.faults);
@@ -43,7 +43,7 @@ async function show(
   return format === "text" ? writings.text() : writings.json(numbers ? "numbers" : "text");
 }
 
-/** Whether this is a package, with a value or without, and no expression. */
+/** Returns whether the text is `PACKAGE` or `PACKAGE::name` rather than an expression. */
 export function isName(text: string, paths: readonly string[]): boolean {
   if (!/^[A-Z]\w*(?:\/[A-Z]\w*)*(?:::.+)?$/.test(text)) return false;
   return paths.length > 0 || /\/|::/.test(text);
@@ -65,7 +65,7 @@ type Writings = {
   readonly json: (ints: "numbers" | "text") => Shown;
 };
 
-/** Works out a value once. `trace` hears what the program traces. */
+/** Evaluates a value once and returns its printers. `trace` receives the program's trace lines. */
 export function writingsOf(
   found: FoundValue,
   { name, steps }: { readonly name: string; readonly steps: number | undefined },

@@ -8,7 +8,7 @@ import { oneFinding } from "../program/findings.ts";
 import { isName, writingsOf } from "./eval.ts";
 import { findCompiled } from "./find-value.ts";
 
-/** Compiles sources and works out one of their values. */
+/** Compiles sources and evaluates one value or expression. */
 export function evaluateSources(
   sources: readonly Source[],
   value: string,

@@ -13,7 +13,7 @@ import { readText } from "./sources.ts";
 
 type Options = { readonly result: string; readonly ids: readonly string[] };
 
-/** Says what became of operations of an earlier result, and why. Gives the exit status. */
+/** Prints the verdicts and reasons of operations in an earlier result. */
 export function explain({ result, ids }: Options, { files, out }: Pick<World, "files" | "out">): 0 {
   const read = readText(files, result);
   if (!read.ok) throw new CannotRun(read.fault);
@@ -21,7 +21,7 @@ export function explain({ result, ids }: Options, { files, out }: Pick<World, "f
   if (typeof admission === "string") throw new CannotRun(`${result}: ${admission}.`);
   const found = ids.map((id) => explained(admission, id) ?? unknown(admission, id, result));
   for (const operation of found) {
-    for (const sentence of told(operation, admission)) out(`${sentence}\n`);
+    for (const sentence of verdictSentences(operation, admission)) out(`${sentence}\n`);
   }
   return 0;
 }
@@ -35,18 +35,18 @@ function unknown({ operations }: Admission, id: string, result: string): never {
   throw new CannotRun(`${result}: there is no operation "${id}"${hint}.`);
 }
 
-function told(operation: AdmissionOperation, admission: Admission): readonly string[] {
+function verdictSentences(operation: AdmissionOperation, admission: Admission): readonly string[] {
   if (operation.verdict !== "admitted") return sentencesOf(operation, admission);
   const order = operation.path === "search" ? "the order found" : "any order";
   return [`${operation.id} is admitted, in ${order}.`];
 }
 
-/** A result in its whole or its short form; a text is why it is none. */
+/** Reads a full or compact result, or returns an error message. */
 function admissionIn(text: string): Admission | string {
   const read = readPlainJson(text);
-  if (!read.ok) return `this is no JSON: ${read.problem.message}`;
+  if (!read.ok) return `this is not JSON: ${read.problem.message}`;
   const short = compactSchema.safeParse(read.value);
   if (short.success) return expanded(short.data);
   const whole = anyAdmissionSchema.safeParse(read.value);
-  return whole.success ? whole.data : "this is no admission's result";
+  return whole.success ? whole.data : "this is not an admission result";
 }

@@ -14,7 +14,7 @@ type Options = {
   readonly out: string | undefined;
 };
 
-/** Puts a batch to a second tool, and gives the exit status. */
+/** Exports a decided batch for another tool and returns the exit status. */
 export function exportBatch({ paths, batch: path, to, out }: Options, world: World): number {
   const reading = readSources(world.files, paths);
   if (!reading.ok) return reportFaults(world, reading.faults);

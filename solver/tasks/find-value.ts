@@ -21,8 +21,8 @@ export type FoundValue = {
 };
 
 /**
- * Compiles what is at the paths and looks for `PACKAGE::name` there, or for the last value of
- * `PACKAGE`. Lints are told to `warn` when they are not to count, and are faults otherwise.
+ * Compiles the files and finds `PACKAGE::name`, or the last value of `PACKAGE`. Lints go to `warn` if it
+ * is given, and are errors otherwise.
  */
 export function findValue(
   files: Files,
@@ -42,7 +42,7 @@ export function findValue(
   return findCompiled(name, packages);
 }
 
-/** The same in packages that are compiled. */
+/** Finds a value in packages that are already compiled. */
 export function findCompiled(
   name: string,
   packages: readonly CheckedPackage[],
@@ -55,7 +55,7 @@ export function unfitText(unfit: readonly string[]): string {
   return `The host has another type for ${unfit.join(", ")}.`;
 }
 
-/** Every problem in words. That nothing needs a value is no problem where somebody asks for it. */
+/** Renders every problem, except "unused" lints for the requested value and those it needs. */
 function renderAll(
   { problems, texts }: Compilation,
   asked: FoundValue | undefined,
@@ -69,7 +69,7 @@ function renderAll(
     .map((problem) => render(problem, texts.get(problem.path) ?? ""));
 }
 
-/** Of values that share a name the last one counts: it is the one that the rest of the package sees. */
+/** Finds the last value with the name, which shadows earlier ones. */
 function lookUp(name: string, packages: readonly CheckedPackage[]): FoundValue | Refusal {
   const [packageName = "", wanted] = name.split("::");
   const found = packages.find(({ resolved }) => resolved.name === packageName);
@@ -95,10 +95,10 @@ function lookUp(name: string, packages: readonly CheckedPackage[]): FoundValue |
   return { ok: true, package: found, name: value.unique, type, packages };
 }
 
-/** More names than these are no help. */
+/** The most names that a hint lists. */
 const listedMax = 12;
 
-/** What may have been meant: names with the same last part, near names, or else all when they are few. */
+/** Suggests names with the same last part, near names, or else all when they are few. */
 function choice(which: string, wanted: string, known: readonly string[]): string {
   const longer = known.filter((name) => name.endsWith(`/${wanted}`));
   const meant = didYouMean(longer.length > 0 ? longer : nearNames(wanted, known));

@@ -9,8 +9,8 @@ import { readSources } from "./sources.ts";
 type Options = { readonly paths: readonly string[]; readonly check: boolean };
 
 /**
- * Writes sources anew in the one style, or with `check` only says which are not in it. Where one cannot be
- * parsed none is written. Gives the exit status.
+ * Formats sources, or with `check` lists those that need it, and returns the exit status. Writes nothing
+ * if any file fails to parse.
  */
 export function formatSources({ paths, check }: Options, world: World): 0 | 1 | 2 {
   const { files, out, write } = world;

@@ -13,7 +13,7 @@ type Options = {
   readonly batch: string | undefined;
 };
 
-/** Looks for a batch on which handlers do other than declared, and gives the exit status. */
+/** Searches for a batch on which handlers drift from the specification, and returns the exit status. */
 export function huntDrift({ paths, runs, seed, batch }: Options, world: World): number {
   const reading = readSources(world.files, paths);
   if (!reading.ok) return reportFaults(world, reading.faults);
@@ -28,7 +28,7 @@ export function huntDrift({ paths, runs, seed, batch }: Options, world: World): 
 }
 
 function linesOf({ tried, ran, skipped, found }: Hunted, seed: number): readonly string[] {
-  const left = skipped.length === 0 ? [] : [`Left alone: ${skipped.join(", ")}.`];
+  const left = skipped.length === 0 ? [] : [`Skipped: ${skipped.join(", ")}.`];
   const counted = `${tried} batches tried with seed ${seed}, ${ran} of them ran something`;
   if (found === undefined) return [...left, `No drift in ${counted}. That proves nothing.`];
   return [...left, `${counted}.`, driftSentence(found.drift)];

@@ -13,7 +13,7 @@ type Options = {
   readonly warn: boolean;
 };
 
-/** Says whether properties hold however steps interleave, and gives the exit status. */
+/** Runs `yichus interleave` and returns its exit status. */
 export async function interleave(options: Options, world: World): Promise<number> {
   const { files } = world;
   const reading = readSources(files, options.paths);

@@ -133,7 +133,7 @@ test("of a status the low eight bits count", async () => {
 });
 
 test("what is no program is refused", async () => {
-  const error = "Programs::number is no program: its type is not Main of Bosatsu/Prog.\n";
+  const error = "Programs::number is not a program: its type is not Main of Bosatsu/Prog.\n";
   expect(await run("number")).toEqual({ stdout: "", stderr: "", error, status: 2 });
   expect((await run("hallo")).error).toBe(
     "There is no value hallo in Programs. Did you mean `hello`?\n",

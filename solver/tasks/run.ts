@@ -16,7 +16,7 @@ type Options = {
   readonly warn: boolean;
 };
 
-/** Does what a program says, and gives the exit status that it ends with. */
+/** Runs a Bosatsu program and returns its exit status. */
 export function runProgram(options: Options, world: World): number {
   const ran = run(options, world);
   return ran.ok ? ran.status : reportFaults(world, ran.faults);
@@ -41,7 +41,7 @@ function run({ value: name, paths, warn, args }: Options, world: World): Ran {
   }
 }
 
-/** The first word is a name for the program, as a shell gives one. */
+/** Runs a `Main`. As in a shell, the first word is the program's name. */
 function runMain(
   { package: { resolved }, packages, name, type }: FoundValue,
   words: readonly string[],
@@ -49,7 +49,7 @@ function runMain(
 ): Ran {
   const label = `${resolved.name}::${name}`;
   if (type.tag !== "constant" || type.package !== "Bosatsu/Prog" || type.name !== "Main") {
-    return refuse(`${label} is no program: its type is not Main of Bosatsu/Prog.`);
+    return refuse(`${label} is not a program: its type is not Main of Bosatsu/Prog.`);
   }
   const needed = neededBy(packages, resolved.name);
   const externals = libraryExternals((line) => error(`${line}\n`));
@@ -63,7 +63,7 @@ function runMain(
   return { ok: true, status: exitStatus(outcome.value) };
 }
 
-/** A shell sees the low eight bits. */
+/** Keeps the low eight bits, which are all that a shell sees. */
 function exitStatus(value: unknown): number {
   if (typeof value !== "number" && typeof value !== "bigint") throw new Error("no exit status");
   return Number(BigInt.asUintN(8, BigInt(value)));

@@ -6,7 +6,7 @@ import type { Refusal } from "./refusal.ts";
 /** The sources that a command was given, or why they cannot be read, one sentence each. */
 export type Reading = { readonly ok: true; readonly sources: readonly Source[] } | Refusal;
 
-/** How a file is called that holds a package. */
+/** The extension of source files. */
 const ending = ".bosatsu";
 
 /**
@@ -43,7 +43,7 @@ export type ReadText =
   | { readonly ok: true; readonly source: Source }
   | { readonly ok: false; readonly fault: string };
 
-/** A file that must be UTF-8, under its path as typed, with `/`. */
+/** Reads a UTF-8 file. Its path stays as typed, with `/` as the separator. */
 export function readText(files: Files, path: string): ReadText {
   const read = files.read(path);
   if (read.ok) return { ok: true, source: { path: path.replaceAll("\\", "/"), text: read.text } };

@@ -27,7 +27,7 @@ export type Waiting = {
   readonly run: () => TestedPackage;
 };
 
-/** A tree of the suites with their counts, and of the assertions that do not hold. */
+/** Returns a tree of the suites with their counts, and of the assertions that do not hold. */
 export function asText(outcomes: readonly TestedPackage[]): string {
   const tested = testedOf(outcomes);
   const lines = tested.flatMap(({ package: name, lines: each, passed, failed }) => [
@@ -47,7 +47,7 @@ function totalLine(outcomes: readonly TestedPackage[]): string {
   return `${total}${without}`;
 }
 
-/** `texts` are the sources by their paths, where the lines of failed assertions are told. */
+/** Formats a suite or a failed assertion. With `texts`, the sources by path, a failure shows its line. */
 function treeLine(line: TestLine, texts?: ReadonlyMap<string, string>): readonly string[] {
   const indent = "  ".repeat(line.depth + 1);
   if (line.tag === "suite") return [`${indent}${line.name}: ${counts(line.passed, line.failed)}`];
@@ -56,7 +56,7 @@ function treeLine(line: TestLine, texts?: ReadonlyMap<string, string>): readonly
   return [`${indent}failed: ${line.message}${place === undefined ? "" : ` (${place})`}`];
 }
 
-/** Where an assertion is written; where a function makes it, first where that is called for it. */
+/** Returns an assertion's location, preceded by the call site if a helper function built it. */
 function placeText(
   { made, isWhole, listed }: AssertionPlace,
   texts: ReadonlyMap<string, string>,
@@ -72,15 +72,15 @@ function counts(passed: number, failed: number): string {
   return failed === 0 ? `${passed} passed` : `${passed} passed, ${failed} failed`;
 }
 
-type Telling = {
+type Terminal = {
   readonly texts: ReadonlyMap<string, string>;
   readonly now: () => number;
 } & Pick<World, "out" | "progress">;
 
-/** Runs the tests for somebody who watches: says what each package came to at once, where and how long. */
-export function toldAsTheyCome(
+/** Runs the tests for a terminal, printing each package's outcome and duration as it finishes. */
+export function runWithProgress(
   each: readonly Waiting[],
-  { texts, out, progress, now }: Telling,
+  { texts, out, progress, now }: Terminal,
 ): readonly TestedPackage[] {
   const began = now();
   const outcomes = each.map(({ name, run }) => {
@@ -104,7 +104,7 @@ function duration(milliseconds: number): string {
     : `${(milliseconds / 1000).toFixed(1)} s`;
 }
 
-/** Says once, and how often, what several lines in a row say. */
+/** Collapses consecutive equal lines into one with a count. */
 function folded(lines: readonly string[]): readonly string[] {
   return lines.flatMap((line, at) => {
     if (lines[at - 1] === line) return [];

@@ -18,7 +18,7 @@ import { diagnosticsText } from "./check.ts";
 import { unfitText } from "./find-value.ts";
 import { reportFaults } from "./refusal.ts";
 import { readSources } from "./sources.ts";
-import { asText, testedOf, toldAsTheyCome, type Waiting } from "./test-report.ts";
+import { asText, runWithProgress, testedOf, type Waiting } from "./test-report.ts";
 
 type Options = {
   readonly paths: readonly string[];
@@ -29,7 +29,7 @@ type Options = {
   readonly filter: string | undefined;
 };
 
-/** Runs the tests of some packages, and gives the exit status. */
+/** Runs the tests of packages and returns the exit status. */
 export function runTests(
   { paths, warn, format, result, filter = "" }: Options,
   world: World,
@@ -59,7 +59,7 @@ export function runTests(
   };
   if (isWatched) {
     const { texts } = compilation;
-    return finish(toldAsTheyCome(each, { texts, out, progress, now: watched }));
+    return finish(runWithProgress(each, { texts, out, progress, now: watched }));
   }
   const outcomes = each.map(({ run }) => run());
   const status = finish(outcomes);
@@ -67,7 +67,7 @@ export function runTests(
   return status;
 }
 
-/** By the names of the packages. */
+/** Returns a pending test run for each package, sorted by name. */
 function testEach(
   { packages }: Compilation,
   {
@@ -85,7 +85,7 @@ function testEach(
   const decoders = { stdout: new TextDecoder(), stderr: new TextDecoder() };
   const host: TestHost = {
     places,
-    // Handlers may be in what a package tests; a test calls none, since it is no IO.
+    // A tested package may contain handlers, although tests cannot run their IO.
     externals: new Map([...libraryExternals((line) => error(`${line}\n`)), ...ioExternals]),
     prog: {
       write: (stream, octets) => error(decoders[stream].decode(octets, { stream: true })),

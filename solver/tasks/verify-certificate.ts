@@ -4,7 +4,7 @@ import { certifiedText } from "../certificate/text.ts";
 import { reportFaults } from "./refusal.ts";
 import { readText } from "./sources.ts";
 
-/** Checks a result without trusting what made it, and gives the exit status. */
+/** Checks a result without trusting what made it, and returns the exit status. */
 export function verifyCertificate(
   { file }: { readonly file: string },
   world: Pick<World, "files" | "out" | "error">,

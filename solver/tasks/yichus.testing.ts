@@ -23,7 +23,7 @@ export async function yichusOver(
   };
 }
 
-/** The same over what is in a folder; what the command writes is put there. */
+/** Returns a runner that reads its files from a folder and writes its outputs there. */
 export function yichusIn(folder: string) {
   return async (...args: readonly string[]) => {
     const names = readdirSync(folder);

@@ -69,7 +69,7 @@ const certificate: Subject = {
       },
     );
     if (status === 0) return "taken";
-    must(status === 1 ? said.out !== "" : /^r\.json: this is no /.test(said.error), said.error);
+    must(status === 1 ? said.out !== "" : /^r\.json: this is not /.test(said.error), said.error);
     return "refused";
   },
 };

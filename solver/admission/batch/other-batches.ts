@@ -19,14 +19,14 @@ export function otherReader(program: Program, { path }: Source): BatchReader {
   };
 }
 
-/** Whether the text is one object, such as a document of another kind, and no operation. */
+/** Returns whether the text is some other JSON document rather than JSON Lines of operations. */
 function isOneObject(text: string): boolean {
   const end = text.indexOf("\n");
   const first = readExactJson(end === -1 ? text : text.slice(0, end));
   return !first.ok || !(first.value instanceof Map) || !first.value.has("operation");
 }
 
-/** One operation a line. Each is read as the only one of a batch, so that it is told what is wrong in the same words. */
+/** Reads JSON Lines. Each line is parsed as a batch of one, so errors are worded as for arrays. */
 function readLines(
   { path, text }: Source,
   take: Parameters<BatchReader>[1],
@@ -48,7 +48,7 @@ function readLines(
       );
     });
     if (problem === undefined) continue;
-    // A line that is no JSON is told of without the brackets that were put around it.
+    // Parse the line again without the added brackets, to report the right column.
     const json = readExactJson(line);
     throw json.ok
       ? sourcesFault(

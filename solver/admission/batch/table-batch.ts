@@ -14,8 +14,8 @@ import type { BatchReader } from "../program/requests.ts";
 type Column = { readonly name: string; readonly plain: string };
 
 /**
- * Reads a batch that is a table: one operation a row, a column for each field of its input. `id` and `operation` may
- * be left out where rows are told by their number, and where there is one handler.
+ * Reads a table with one operation per row and one column per input field. `id` defaults to the row
+ * number, and `operation` is optional when there is only one handler.
  */
 export function readTableBatch(
   program: Program,
@@ -54,13 +54,13 @@ export function readTableBatch(
   });
   if (unclosed !== undefined) {
     throw sourcesFault(
-      `${path}: row ${unclosed}: a quote is not closed, or stands in the middle of a cell.`,
+      `${path}: row ${unclosed}: a quote is not closed, or is in the middle of a cell.`,
     );
   }
   return undefined;
 }
 
-/** The structs that handlers take, by handler. */
+/** Returns the structs that handlers take, by handler. */
 function inputsOf(program: Program, types: ValueTypes): ReadonlyMap<string, Variant> {
   return new Map(
     [...program.handlers].flatMap(([name, { input }]) => {
@@ -74,7 +74,7 @@ function fieldNames({ fields }: Variant): readonly string[] {
   return fields.map(({ name }) => plainName(name));
 }
 
-/** Whether the cells name all that one of the operations has to have. */
+/** Returns whether the cells name every required field of some operation. */
 function isHeading(cells: readonly string[], inputs: ReadonlyMap<string, Variant>): boolean {
   const names = new Set(cells.map(plainName));
   return [...inputs.values()].some(({ fields }) =>
@@ -91,7 +91,7 @@ function notFound(
   const named = found.map((cell) => `"${cell.slice(0, 60)}"`).join(", ");
   const why =
     code === "quote"
-      ? `a quote is not closed, or stands in the middle of a cell`
+      ? `a quote is not closed, or is in the middle of a cell`
       : `this looks like CSV, but no row names the fields of an operation; it begins with ${named}`;
   return sourcesFault(`${path}: row ${row}: ${why}.`, fieldsHint(inputs));
 }

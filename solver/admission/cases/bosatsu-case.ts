@@ -2,7 +2,7 @@ import type { Source } from "../../bosatsu/tree/source.ts";
 import type { CaseProperty, KnownAnswer } from "./known-answers.ts";
 
 /**
- * A case as a Bosatsu program: the ledger with its limits, the specification, and a handler that
+ * Returns a case as a Bosatsu program: the ledger with its limits, the specification, and a handler that
  * guards itself with the same limits. `name` keeps the packages of several cases apart.
  */
 export function caseSources(name: string, { problem }: KnownAnswer): readonly Source[] {
@@ -113,7 +113,7 @@ def transfer(Transfer(source, target, amount) as request: Transfer):
   ];
 }
 
-/** The batch of a case, its operations as they are, malformed ones too. */
+/** Returns the batch of a case, its operations as they are, malformed ones too. */
 export function caseBatch({ problem }: KnownAnswer): string {
   return JSON.stringify(
     problem.ops.map(({ id, op, ...input }) => ({
@@ -133,7 +133,7 @@ function keyList(property: CaseProperty): string {
   return keys.map(text).join(", ");
 }
 
-/** A predicate over the list of balances; with one key, their sum is that key's balance. */
+/** Returns a predicate over the list of balances; with one key, their sum is that key's balance. */
 function predicate(property: CaseProperty): string {
   const sum = "balances.foldl_List(0, add)";
   switch (property.kind) {

@@ -41,7 +41,7 @@ export function edited(files: Files, name: string, from: string, to: string): Fi
   );
 }
 
-/** The demo as it is without its rule that amounts are above 0: each transfer then is a question of balances alone. */
+/** Removes the demo's rule that amounts are positive, so that only balances decide. */
 export function withoutRule(files: Files): Files {
   const edits = [
     ["Require, ", ""],

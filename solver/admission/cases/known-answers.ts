@@ -138,7 +138,7 @@ export function readKnownAnswers(text: string): readonly KnownAnswer[] {
     .map((line) => knownAnswer.parse(JSON.parse(line)));
 }
 
-/** What a case's property says of the balances of its keys. */
+/** Evaluates a case's property on the balances of its keys. */
 export function holdsIn(property: CaseProperty): (balances: readonly bigint[]) => boolean {
   const remainder = (value: bigint, m: bigint): bigint => ((value % m) + m) % m;
   return (balances) => {

@@ -1,6 +1,6 @@
 import type { Int } from "../../bosatsu/evaluate/int.ts";
 
-/** The positions of the amounts, from the smallest to the largest; of equal ones, the first first. */
+/** Returns the positions of the amounts from smallest to largest; ties keep their order. */
 export function ascending(amounts: readonly Int[]): readonly number[] {
   const { length } = amounts;
   const most = Math.floor(Number.MAX_SAFE_INTEGER / length) - 1;
@@ -8,7 +8,7 @@ export function ascending(amounts: readonly Int[]): readonly number[] {
   return Array.from(amounts.keys()).sort((a, b) => compare(amounts[a] ?? 0, amounts[b] ?? 0));
 }
 
-/** An amount and its position make one exact number, and numbers are sorted without asking back. */
+/** Packs each amount and its position into one exact number, which sorts without a comparator. */
 function byRank(amounts: readonly Int[]): readonly number[] {
   const { length } = amounts;
   const ranks = new Float64Array(length);

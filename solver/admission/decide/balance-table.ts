@@ -2,10 +2,7 @@ import { add, type Int, subtract } from "../../bosatsu/evaluate/int.ts";
 import { type SubsetTable, type Tracker, tabulate } from "../../orders/subset-table.ts";
 import type { Property, Question } from "./question.ts";
 
-/**
- * The subsets of the operations whose balances keep all the properties. Bit i of a subset is the i-th
- * operation.
- */
+/** Marks the subsets of operations whose balances keep all the properties. Bit i is the i-th operation. */
 export function balanceTable(
   question: Question,
   operations: readonly number[],
@@ -47,12 +44,12 @@ function readBy(
 /** Whether a property holds of the balances of all the keys that are read. */
 type Judge = (balances: Float64Array) => boolean;
 
-/** Answers are kept in a list with a place for each balance that may come about, up to so many. */
+/** The largest cache of answers, which has one entry per possible combination of balances. */
 const placesMax = 2 ** 22;
 
 /**
- * Asks a property once for each combination of balances, of which far fewer come about than there are
- * subsets. `undefined` where there are too many, or a balance may be no exact number.
+ * Caches a property's answer per combination of balances, since these are far fewer than subsets. Returns
+ * undefined if there are too many, or if a balance may exceed a safe integer.
  */
 function judgeOf(property: Property, { keys, initial, changes }: Read): Judge | undefined {
   const slots = property.keys.map((key) => keys.indexOf(key));

@@ -13,7 +13,7 @@ export type Component = {
   readonly keys: readonly number[];
 };
 
-/** The properties that read each key; nothing when there are none. */
+/** Returns, for each key, the properties that read it; an empty list if there are no properties. */
 export function readersOf(question: Question): readonly (readonly number[])[] {
   if (question.properties.length === 0) return [];
   const readers: number[][] = question.keys.map(() => []);
@@ -23,7 +23,7 @@ export function readersOf(question: Question): readonly (readonly number[])[] {
   return readers;
 }
 
-/** The properties that the operation can change the answer of, in declaration order. */
+/** Returns the properties that the operation can change the answer of, in declaration order. */
 export function propertiesChangedBy(
   operation: Operation,
   readers: readonly (readonly number[])[],
@@ -32,7 +32,7 @@ export function propertiesChangedBy(
   return [...changed].sort((a, b) => a - b);
 }
 
-/** The components of the decidable operations, by the arrival of their first member. */
+/** Returns the components of the decidable operations, by the arrival of their first member. */
 export function componentsOf(
   question: Question,
   isDecidable: (at: number) => boolean,

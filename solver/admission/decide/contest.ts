@@ -5,7 +5,7 @@ import type { Effect, Question, Reason, Side } from "./question.ts";
 import { sideOf, sizeOf } from "./question.ts";
 import type { Searched } from "./search.ts";
 
-/** What has to be known of the properties before a largest set can be looked for. */
+/** The search results that `maximumOf` needs. */
 export type Searching = {
   readonly reasons: readonly (Reason | undefined)[];
   readonly componentOf: ReadonlyMap<number, number>;
@@ -15,12 +15,12 @@ export type Searching = {
   }[];
 };
 
-/** Who stands in whose way: a change is contested where all of the batch together ask for more than a bound leaves. */
+/** The conflicts in a batch. A side of a key is contested when the batch requests more than its bounds allow. */
 export type Contest = {
   readonly question: Question;
   readonly searching: Searching;
   readonly room: Room;
-  /** By side and key: 1 where not everybody who changes the key in this direction can be admitted. */
+  /** By side and key: 1 if contested. */
   readonly contested: Contested;
   readonly wants: Wants;
 };
@@ -46,7 +46,7 @@ export function isContested(contested: Contested, { key, delta }: Effect): boole
   return contested[sideOf(delta)][key] === 1;
 }
 
-/** In one go: the members of a group lie all over the batch, and looking them up is slow. */
+/** Summarises all operations in one pass, which is faster than visiting each group's scattered members. */
 function wantsOf({ operations }: Question, contested: Contested): Wants {
   const count = new Uint8Array(operations.length);
   const most = operations.map(({ effects }, at) => {
@@ -71,7 +71,7 @@ export function demandOf(question: Question, { reasons }: Searching): Reservatio
   return asked;
 }
 
-/** Decidable operations, those apart that cannot stand in each other's way. */
+/** Splits the decidable operations into groups that cannot conflict with each other. */
 export function groupsOf({
   question,
   searching,

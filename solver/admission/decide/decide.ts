@@ -27,7 +27,7 @@ export type Mode = "greedy" | "maximum";
 
 export type Decision = {
   readonly mode: Mode;
-  /** By operation: why nothing is said of it. */
+  /** By operation: why it is refused or inconclusive. */
   readonly reasons: readonly (Reason | undefined)[];
   /** By operation: its component, when it is a search operation that could be decided or searched. */
   readonly componentOf: ReadonlyMap<number, number>;
@@ -70,12 +70,12 @@ export function decide(question: Question, mode: Mode = "greedy"): Decision {
 
 function settleByArrival(choice: Choice): Settled {
   const { settled, excluded } = settle(choice);
-  // What did not fit when it came fits later only where something has given back its room.
+  // A rejected operation can fit later only if a dropped one has freed room.
   if (excluded.size > 0) readmit(choice, settled);
   return settled;
 }
 
-/** As many as a largest set that could be found; where it is not known to be largest, more may join. */
+/** Admits the largest set found, then anything that still fits in case it was not a true maximum. */
 function settleLargest(choice: Choice, components: readonly Component[]): Settled {
   const settled = nothingSettled(choice);
   const { chosen } = maximumOf(choice.question, {

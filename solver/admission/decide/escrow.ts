@@ -43,7 +43,7 @@ export function roomOf(keys: readonly KeyState[]): Room {
   return room;
 }
 
-/** One batch after the other is judged by the same keys, and each asks for their room several times. */
+/** Cached because each batch needs the room several times, and batches often share their keys. */
 const rooms = new WeakMap<readonly KeyState[], Room>();
 
 function tightest(state: KeyState, side: Side): Int | undefined {
@@ -56,12 +56,12 @@ function tightest(state: KeyState, side: Side): Int | undefined {
   return least;
 }
 
-/** Which changes a limit stands against. */
+/** Returns the side that a limit restricts. */
 export function limitedSide(limit: Limit): Side {
   return limit.kind === "at_least" ? "debits" : "credits";
 }
 
-/** What the limit leaves when nothing is held yet. */
+/** Returns the room between a balance and a limit; negative if the limit is broken. */
 export function roomUnder(initial: Int, limit: Limit): Int {
   return limit.kind === "at_least"
     ? subtract(initial, limit.limit)
@@ -69,7 +69,7 @@ export function roomUnder(initial: Int, limit: Limit): Int {
 }
 
 /**
- * Whether every bound holds in every order of what is held with this operation added: each floor
+ * Returns whether every bound holds in every order of what is held with this operation added: each floor
  * against all debits and no credit, each cap against all credits and no debit. O'Neil, "The Escrow
  * Transactional Method", TODS 1986.
  */

@@ -44,16 +44,16 @@ type PropertyRefusal = {
   readonly component: number;
   /** The admitted operations of the component. */
   readonly with: readonly number[];
-  /** The fewest of them with which it has no order already. */
+  /** The smallest subset of `with` that already leaves no safe order. */
   readonly smallest: readonly number[];
-  /** The fewest of them without which it has one; `undefined` when there is none even so. */
+  /** The fewest of `with` to remove for a safe order; undefined if no removal helps. */
   readonly repair: readonly number[] | undefined;
 };
 
-/** Tells why an operation that was left out was. */
+/** Returns why the operation at this position was left out. */
 export type Explain = (at: number) => Refusal;
 
-/** Explains the operations that were left out; what their explanations share is made once. */
+/** Returns a function that explains deferred operations and caches the work that they share. */
 export function explainer(question: Question, decision: Decision, holders: Holders): Explain {
   const tables = propertyTables(question, decision);
   const failingBounds = boundChecker(question, holders);

@@ -11,7 +11,7 @@ export type HolderList = readonly Holder[];
 
 export type Holders = { readonly [side in Side]: readonly HolderList[] };
 
-/** By side and key. Kept once per key, so that a refusal can point at a prefix. */
+/** Lists the holders by side and key, so that a refusal can refer to a prefix of a list. */
 export function holdersOf(question: Question, admitted: readonly boolean[]): Holders {
   const lists = {
     debits: question.keys.map((): Holder[] => []),
@@ -26,7 +26,7 @@ export function holdersOf(question: Question, admitted: readonly boolean[]): Hol
   return lists;
 }
 
-/** How many of the holders arrived before `operation`. */
+/** Returns how many of the holders arrived before `operation`. */
 export function arrivedBefore(holders: HolderList, operation: number): number {
   let low = 0;
   let high = holders.length;
@@ -38,10 +38,10 @@ export function arrivedBefore(holders: HolderList, operation: number): number {
   return low;
 }
 
-/** What the first `upTo` holders of a list hold. */
+/** Returns the total amount of the first `upTo` holders. */
 export type TotalOf = (list: HolderList, upTo: number) => Int;
 
-/** Adds a list up once, when it is first asked for: few keys have anybody left out. */
+/** Computes a list's prefix sums on first use, since only keys with refusals need them. */
 export function rememberedTotals(): TotalOf {
   const known = new WeakMap<HolderList, readonly Int[]>();
   return (list, upTo) => {
@@ -71,19 +71,19 @@ export type Fewest = {
 export const namedMax = 32;
 
 /**
- * The fewest holders whose amounts add up to `threshold`; of equally few, the earliest arrivals.
+ * Returns the fewest holders whose amounts add up to `threshold`; of equally few, the earliest arrivals.
  * `undefined` when all together do not.
  */
 export function fewestReaching(holders: readonly Holder[], threshold: Int): Fewest | undefined {
   return fewestAmong({ holders, sums: largestSums(holders) }, threshold);
 }
 
-/** Answers for the first `upTo` holders of a list what `fewestReaching` does for all. */
+/** Applies `fewestReaching` to the first `upTo` holders. */
 export type FewestOf = (list: HolderList, upTo: number, threshold: Int) => Fewest | undefined;
 
 /**
- * Remembers the last prefix of each list that was asked for: once a key has little room left, one
- * refusal after the other is about the same holders, and often about the same amount.
+ * Caches the last prefix of each list: once a key is nearly full, consecutive refusals involve the same
+ * holders and often the same amount.
  */
 export function rememberedFewest(): FewestOf {
   const lists = new WeakMap<HolderList, Remembered>();
@@ -108,7 +108,7 @@ type Remembered = {
   readonly known: Map<Int, Fewest | undefined>;
 };
 
-/** Holders, and by n what the n largest of them hold. */
+/** `sums[n]` is the total of the n largest holders. */
 type Summed = { readonly holders: readonly Holder[]; readonly sums: readonly Int[] };
 
 function largestSums(holders: readonly Holder[]): readonly Int[] {
@@ -134,7 +134,7 @@ function fewestAmong({ holders, sums }: Summed, threshold: Int): Fewest | undefi
   return { count, members: earliest(holders, count, threshold) };
 }
 
-/** The first position of ascending sums that reaches the threshold; the last one does. */
+/** Returns the first position of ascending sums that reaches the threshold; the last one does. */
 function firstReaching(sums: readonly Int[], threshold: Int): number {
   let low = 0;
   let high = sums.length - 1;
@@ -161,7 +161,7 @@ function earliest(holders: readonly Holder[], count: number, threshold: Int): re
   return members;
 }
 
-/** `best[at][n]`: the sum of the n largest amounts from position `at` on, or of all if fewer are left. */
+/** Returns `best[at][n]`: the sum of the n largest amounts from position `at` on, or of all if fewer remain. */
 function largestBehind(holders: readonly Holder[], count: number): readonly (readonly Int[])[] {
   const best: Int[][] = [];
   const top: Int[] = [];

@@ -3,8 +3,8 @@ import { roomOf, roomUnder } from "./escrow.ts";
 import type { KeyState, Operation, Property, Question, Reason } from "./question.ts";
 
 /**
- * By operation: why it cannot be decided whatever the others do, or `undefined`. A key that does not
- * exist comes before a key whose initial balance already breaks a bound or a property: in such a
+ * Returns, for each operation, why it cannot be decided whatever the others do, or `undefined`. A key that
+ * does not exist comes before a key whose initial balance already breaks a bound or a property: in such a
  * state no order can make the property hold at every step.
  */
 export function initialReasons(question: Question): readonly (Reason | undefined)[] {
@@ -34,7 +34,7 @@ function reasonOf(
   return { reason: "initial state violates", key, violated: [...names] };
 }
 
-/** By key: the bounds, then the properties, that the initial state breaks. */
+/** Returns, for each key, the bounds, then the properties, that the initial state breaks. */
 export function violatedAtStart(question: Question): ReadonlyMap<number, readonly string[]> {
   const falseAtStart = question.properties.map((property) => !holdsAtStart(question, property));
   const readers = readersOf(question);

@@ -13,7 +13,7 @@ import type { Effect, Question, Side } from "./question.ts";
 import { sideOf, sizeOf } from "./question.ts";
 import { isAdmissible } from "./search.ts";
 
-/** How a size is known to be the largest, or that no more than it is possible. */
+/** How a size was shown to be the maximum; `bound` means that it is only an upper bound. */
 export type Proof = "table" | "sorted prefix" | "bound";
 
 export type Maximum = {
@@ -27,11 +27,10 @@ export type Maximum = {
 export const tabledMax = 16;
 
 /**
- * A largest set whose bounds hold in every order and whose components have an order each. Operations
- * contend where all of them together ask for more than a bound leaves, and within a component; what
- * does not contend is judged apart. A group of them is settled by a table over its subsets, or, where
- * each asks for one thing only, by taking the smallest first: no set of that many costs less. Any other
- * group gets the smallest first without a claim to be largest, and a bound.
+ * Finds a largest set whose bounds hold in every order and whose components each have a safe order. Each
+ * group of conflicting operations is solved separately. A small group uses a table over its subsets. A
+ * group that competes for one key takes the smallest amounts first, which is optimal. Any other group also
+ * takes the smallest first, but gets only an upper bound.
  */
 export function maximumOf(question: Question, searching: Searching): Maximum {
   const contest = contestOf(question, searching);
@@ -57,21 +56,21 @@ function settleGroup(contest: Contest, group: readonly number[]): Maximum {
     group.every((at) => wants.count[at] === count && !searching.componentOf.has(at));
   // Nothing stands in its way, whatever else is admitted.
   if (group.length === 1 && want(0)) return { chosen: group, atMost: 1, proof: "table" };
-  const isOfOne = want(1);
+  const isSingleKey = want(1);
   if (group.length <= tabledMax) {
-    const table = isOfOne ? tableOfOne(contest, group) : undefined;
+    const table = isSingleKey ? singleKeyTable(contest, group) : undefined;
     return largestIn(group, table ?? tableOf(contest, group));
   }
-  if (isOfOne) {
-    const chosen = smallestOfOne(contest, group);
+  if (isSingleKey) {
+    const chosen = singleKeySmallest(contest, group);
     return { chosen, atMost: chosen.length, proof: "sorted prefix" };
   }
   const chosen = smallestFirst(contest, group);
-  return { chosen, atMost: mostOf(contest, group), proof: "bound" };
+  return { chosen, atMost: upperBound(contest, group), proof: "bound" };
 }
 
-/** Where each wants one thing, all want the same: how much each wants of it, and how much there is. */
-function theOneOf(
+/** Returns the requested amounts and the available room, for a group that competes for one key. */
+function singleKeyDemand(
   { question, room, contested, wants }: Contest,
   group: readonly number[],
 ): { readonly sizes: readonly Int[]; readonly left: Int } {
@@ -82,9 +81,9 @@ function theOneOf(
   return { left, sizes: group.map((at) => wants.most[at] ?? 0) };
 }
 
-/** The smallest of those that want one thing, the earliest first among equals. */
-function smallestOfOne(contest: Contest, group: readonly number[]): readonly number[] {
-  const { sizes, left } = theOneOf(contest, group);
+/** Takes the smallest amounts that fit, for a group that competes for one key; ties go to the earliest. */
+function singleKeySmallest(contest: Contest, group: readonly number[]): readonly number[] {
+  const { sizes, left } = singleKeyDemand(contest, group);
   let held: Int = 0;
   const chosen: number[] = [];
   for (const member of ascending(sizes)) {
@@ -110,9 +109,12 @@ function tableOf(contest: Contest, group: readonly number[]): SubsetTable {
   });
 }
 
-/** The same table where each wants one thing: one sum a subset. `undefined` when a number cannot hold the sums. */
-function tableOfOne(contest: Contest, group: readonly number[]): SubsetTable | undefined {
-  const { sizes, left } = theOneOf(contest, group);
+/**
+ * Builds the table from subset sums, for a group that competes for one key. Returns undefined if a sum
+ * needs a bigint.
+ */
+function singleKeyTable(contest: Contest, group: readonly number[]): SubsetTable | undefined {
+  const { sizes, left } = singleKeyDemand(contest, group);
   const most = sizes.reduce(add, 0);
   if (typeof most === "bigint") return undefined;
   const sums = new Float64Array(2 ** group.length);
@@ -196,11 +198,11 @@ function changeBy(held: Reservations, { key, delta }: Effect, times: 1 | -1): vo
 }
 
 /**
- * No set of the group can be larger. Three reasons, the best of which counts: of the operations that
- * debit a key only as many fit as the smallest ones do, each operation being counted at one key;
- * likewise for credits; and of a component only as many as its largest admissible subset has.
+ * Returns an upper bound for the group: the tightest of three. On each key, no more debits fit than the
+ * smallest ones, counting each operation at one key only. The same holds for credits. A component admits
+ * no more than its largest admissible subset.
  */
-function mostOf(contest: Contest, group: readonly number[]): number {
+function upperBound(contest: Contest, group: readonly number[]): number {
   const { componentOf, components } = contest.searching;
   const touched = new Set(group.flatMap((at) => components[componentOf.get(at) ?? -1] ?? []));
   const excluded = [
@@ -225,7 +227,7 @@ function excludedOn({ question, room }: Contest, group: readonly number[], side:
   return excluded;
 }
 
-/** How many of the amounts, the smallest first, fit into the room. */
+/** Returns how many of the amounts, the smallest first, fit into the room. */
 export function countSmallest(amounts: readonly Int[], room: Int): number {
   let all: Int = 0;
   for (const amount of amounts) all = add(all, amount);

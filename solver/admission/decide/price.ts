@@ -40,7 +40,7 @@ export function priceOf(question: Question, decision: Decision): Price {
   const admitted = decision.admitted.filter((is) => is).length;
   const all = operations.length;
   if (admitted === all && decision.components.length === 0) {
-    // What is safe in every order is so in each, and nothing is left that could be added.
+    // Everything was admitted in any order, so no other strategy can admit more.
     const bestFixedOrder = { size: all, proof: all > tabledMax ? "bound" : "table" } as const;
     return {
       admitted,
@@ -66,7 +66,7 @@ function largest(things: number, table: SubsetTable): number {
   return best === undefined ? 0 : countThings(best);
 }
 
-/** Subsets with one order in which every state keeps bounds and step properties. */
+/** Marks the subsets that have an order which keeps all bounds and properties. */
 function someOrder(question: Question, operations: readonly Operation[]): SubsetTable {
   const table = reachable(
     operations.length,
@@ -111,7 +111,7 @@ function trackState(
   };
 }
 
-/** The properties of the scope whose answer these operations can change. */
+/** Returns the properties of the scope whose answer these operations can change. */
 function propertiesOf(
   question: Question,
   operations: readonly Operation[],
@@ -140,7 +140,7 @@ function outsideBounds({ keys }: Question): (key: number, balance: Int) => boole
 }
 
 function countSerial(question: Question, operations: readonly Operation[]): number {
-  // Without commit properties there is nothing that the second one would say.
+  // The second tracker is needed only for commit properties.
   const scopes = ["step", "commit"] as const;
   const asked = question.properties.some(({ scope }) => scope === "commit") ? 2 : 1;
   const trackers = scopes.slice(0, asked).map((scope) => trackState(question, operations, scope));
@@ -154,9 +154,9 @@ function countSerial(question: Question, operations: readonly Operation[]): numb
 }
 
 /**
- * No set can be larger. Three reasons, the best of which counts: of the operations that debit a key,
- * only as many fit as the smallest ones do, every credit of the batch taken to come first; likewise
- * for credits; and of a component, only as many as its largest admissible subset has.
+ * Returns an upper bound: the tightest of three. On each key, no more debits fit than the smallest ones,
+ * even if every credit comes first. The same holds for credits. A component admits no more than its
+ * largest admissible subset.
  */
 function mostInOneOrder(
   question: Question,
@@ -171,7 +171,7 @@ function mostInOneOrder(
   return operations.length - Math.max(...excluded);
 }
 
-/** Each operation is counted at the first key that it debits, or credits: no exclusion counts twice. */
+/** Counts the operations that cannot fit. Each counts only at its first key on this side, so never twice. */
 function excludedOn(question: Question, operations: readonly Operation[], side: Side): number {
   const isCounted = ({ delta }: Effect): boolean => sideOf(delta) === side;
   const counted = operations.flatMap(({ effects }) => effects.find(isCounted) ?? []);
@@ -181,7 +181,7 @@ function excludedOn(question: Question, operations: readonly Operation[], side: 
     for (const effect of effects) if (!isCounted(effect)) addTo(asked, effect);
   }
   const room = roomOf(question.keys)[side];
-  // Only where not all fit does it matter which are the smallest.
+  // Amounts need sorting only on keys where some do not fit.
   const contended = new Map<number, { readonly most: Int; readonly sizes: Int[] }>();
   for (const [key, total] of asked[side].entries()) {
     const most = add(room[key] ?? total, heldOn(asked, otherSide(side), key));

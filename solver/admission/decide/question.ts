@@ -17,7 +17,7 @@ export type KeyState = {
   readonly initial: Int;
   /** In declaration order. */
   readonly limits: readonly Limit[];
-  /** For a sum of keys, which is bounded like a key but is none: which ones, by their position. */
+  /** For a bounded sum: the positions of the keys that it adds up. */
   readonly sumOf?: readonly number[];
 };
 
@@ -54,7 +54,7 @@ export type Operation = {
 
 export type Effect = { readonly key: number; readonly delta: Int };
 
-/** Why nothing is said of an operation; or the rule of its own domain that refuses it. */
+/** Why an operation is inconclusive, or which rule of the domain refuses it. */
 export type Reason =
   | { readonly reason: "refused"; readonly rule: string }
   | { readonly reason: "unclassified write"; readonly operation: string }
@@ -73,7 +73,7 @@ export type Reason =
       readonly bound: number;
     };
 
-/** Whether an operation is left undecided: a refusal by its own domain is an answer. */
+/** Returns whether the operation is inconclusive. A refusal by a rule counts as decided. */
 export function isUndecided(reason: Reason | undefined): boolean {
   return reason !== undefined && reason.reason !== "refused";
 }

@@ -17,8 +17,8 @@ import { type Operation, otherSide, type Question, type Side, sideOf, sizeOf } f
 export type Range = { readonly low: Int | undefined; readonly high: Int | undefined };
 
 /**
- * By key: within which initial balance every order of all decidable operations, those left out
- * included, keeps the key's bounds. Each floor has to bear all debits, each cap all credits.
+ * Returns, for each key, the initial balances for which all decidable operations, even those left out,
+ * keep its bounds in every order. A floor must allow all debits, and a cap all credits.
  */
 export function independentRanges(question: Question, decision: Decision): readonly Range[] {
   const asked = demandOf(question, decision);
@@ -37,16 +37,16 @@ export function independentRanges(question: Question, decision: Decision): reado
   });
 }
 
-/** What else stays the same when an operation's size is another. */
+/** What is held fixed while an operation's amount varies. */
 type Given = "the batch" | "the other admitted";
 
 export type AdmittedRange = Range & { readonly given: Given };
 
-/** Tells within which size an operation is admitted; `undefined` where no range says it. */
+/** Returns the range of amounts for which an operation is admitted, if a range can express that. */
 export type RangeOf = (at: number) => AdmittedRange | undefined;
 
 /**
- * The sizes with which bounds admit an operation, for one that no property judges and whose changes
+ * Returns the sizes with which bounds admit an operation, for one that no property judges and whose changes
  * are all of one size. A negative size stands for the same changes the other way round.
  *
  * Without searched components and in arrival order, only earlier operations hold what it needs, so
@@ -69,7 +69,7 @@ export function admittedRanges(question: Question, decision: Decision): RangeOf 
   return (at) => ranges[at];
 }
 
-/** Which size an operation may have beside what is held; `isHeld` says whether it is held itself. */
+/** Returns a function for the amounts that fit beside `held`; `isHeld` means that `held` includes the operation. */
 function roomBeside(
   { keys }: Question,
   held: Reservations,
@@ -103,7 +103,7 @@ function isUniform({ effects }: Operation): boolean {
   return effects.every(({ delta }) => sizeOf(delta) === size);
 }
 
-/** Tells whether an operation could be admitted alone in the state that the write leaves. */
+/** Returns a test of whether an operation could be admitted alone in the state that the write leaves. */
 export function fitsAfterWrite(question: Question, decision: Decision): (at: number) => boolean {
   const { held } = decision;
   const final = question.keys.map(({ initial }, key) =>

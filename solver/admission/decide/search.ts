@@ -54,7 +54,7 @@ export function searchOrders(
   return { operations, allowed, admissible };
 }
 
-/** The largest admissible subset of those held; ties go to the earliest arrivals. */
+/** Returns the largest admissible subset of those held; ties go to the earliest arrivals. */
 export function largestAdmissible(searched: Searched, held: number): number {
   const best = largestSubset(held, searched.admissible);
   if (best === undefined) throw new Error("a component whose initial state breaks its properties");

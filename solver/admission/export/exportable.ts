@@ -1,7 +1,7 @@
 import { sourcesFault } from "../../program/fault.ts";
 import type { Judged } from "../judge.ts";
 
-/** A second tool enumerates what we decide, so it is asked small questions only. */
+/** The other tool enumerates all orders, so exports must be small. */
 const exportMax = 20;
 
 /** Throws a `FaultError` when the question is too large or has no verdict that could be compared. */
@@ -13,12 +13,14 @@ export function refuseUnfit({ question, decision, replay }: Judged): void {
     );
   }
   if (replay.drift !== undefined) {
-    throw sourcesFault("The handlers do other than declared, so there is no verdict to compare.");
+    throw sourcesFault(
+      "The handlers depart from the specification, so there is no verdict to compare.",
+    );
   }
   const open = operations.find((_, at) => decision.reasons[at] !== undefined);
   if (open !== undefined) {
     const isRefused = decision.reasons[operations.indexOf(open)]?.reason === "refused";
-    const why = isRefused ? "refused by a rule that the other tool has not" : "inconclusive";
+    const why = isRefused ? "refused by a rule that the other tool lacks" : "inconclusive";
     throw sourcesFault(`${open.id} is ${why}, so there is no verdict to compare.`);
   }
   if (keys.length > 1000) throw sourcesFault(`${keys.length} keys are too many: at most 1000.`);

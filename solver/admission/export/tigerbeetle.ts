@@ -7,7 +7,7 @@ import type { Judged } from "../judge.ts";
 import { refuseUnfit } from "./exportable.ts";
 
 /**
- * One batch as accounts and transfers for a ledger of double entry in the manner of TigerBeetle, with
+ * Writes one batch as accounts and transfers for a ledger of double entry in the manner of TigerBeetle, with
  * the code that each transfer should get when they are made one by one in arrival order. An account's
  * balance there is its credits minus its debits, counted from the key's floor.
  *
@@ -15,7 +15,7 @@ import { refuseUnfit } from "./exportable.ts";
  * key has a cap as well, a credit is a chain of five linked transfers: the transfer; the limit onto a
  * control account; the whole balance, pending, against that limit; the pending one void; the limit back.
  *
- * Throws a `FaultError` for what is no transfer between two keys, or no such bound.
+ * Throws a `FaultError` for what is not a transfer between two keys, or no such bound.
  */
 export function tigerBeetleList(judged: Judged): string {
   refuseUnfit(judged);
@@ -52,7 +52,8 @@ type Opening = {
 
 function accountOf(state: KeyState, at: number): Account {
   const { key, initial, limits, sumOf } = state;
-  if (sumOf !== undefined) throw sourcesFault(`${key} is a sum, which no account is.`);
+  if (sumOf !== undefined)
+    throw sourcesFault(`${key} is a sum of keys and cannot be exported as an account.`);
   const floors = limits.flatMap(({ kind, limit }) => (kind === "at_least" ? [limit] : []));
   const caps = limits.flatMap(({ kind, limit }) => (kind === "at_most" ? [limit] : []));
   if (floors.length > 1 || caps.length > 1) {
@@ -89,7 +90,7 @@ function moveOf({ id, touches, effects }: Operation): Move {
     return { source, target: target ?? source, amount: 0 };
   }
   if (first === undefined || second === undefined || first.delta !== subtract(0, second.delta)) {
-    throw sourcesFault(`${id} is no transfer from one key to another.`);
+    throw sourcesFault(`${id} is not a transfer from one key to another.`);
   }
   if (effects.length > 2) throw sourcesFault(`${id} changes more than two keys.`);
   return first.delta < 0
@@ -110,7 +111,7 @@ function transfersOf(question: Question, accounts: readonly Account[]): readonly
   });
 }
 
-/** The first code that applies, in the order in which that ledger asks. */
+/** Returns the first code that applies, in the order in which that ledger asks. */
 function codeOf({ keys }: Question, balances: readonly Int[], move: Move): string {
   const { source, target, amount } = move;
   if (source === target) return "accounts_must_be_different";

@@ -7,7 +7,7 @@ import { witnessOrder } from "../replay/orders.ts";
 import { refuseUnfit } from "./exportable.ts";
 
 /**
- * One decided batch as a TLA+ module, with what a model checker has to find in comments: no order of
+ * Writes one decided batch as a TLA+ module, with what a model checker has to find in comments: no order of
  * the admitted operations breaks a bound, any other operation breaks one in some order, and in the
  * order of the write every property holds. Predicates are written as the balances that they allow.
  *
@@ -81,7 +81,7 @@ export function tlaModule(judged: Judged, name: string): string {
   ].join("\n")}\n`;
 }
 
-/** The tuples of balances, of all that the order of the write goes through, that a predicate allows. */
+/** Returns the tuples of balances that occur during the write and satisfy the predicate. */
 function allowedIn(
   { question, decision }: Judged,
   keys: readonly number[],
@@ -128,7 +128,7 @@ function conjunction(parts: readonly string[]): string {
   return parts.length === 0 ? " TRUE" : parts.map((part) => `\n  /\\ ${part}`).join("");
 }
 
-/** One line of plain ASCII, which is all that TLA+ is written in, and nothing that ends or begins a comment. */
+/** Escapes text for a TLA+ comment: one line of ASCII without comment delimiters. */
 function comment(text: string): string {
   const plain = JSON.stringify(text).replace(
     /[^ -~]/g,

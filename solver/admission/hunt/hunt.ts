@@ -23,13 +23,13 @@ export type Hunted = {
   readonly tried: number;
   /** Of those, how many admitted something: the others ran nothing. */
   readonly ran: number;
-  /** Handlers whose input JSON cannot hold, or that have no row: they were left alone. */
+  /** Handlers that were skipped, because JSON cannot express their input or they have no row. */
   readonly skipped: readonly string[];
   readonly found: { readonly drift: Drift; readonly batch: string } | undefined;
 };
 
 /**
- * Looks for a batch on which the handlers do other than declared. First one operation after the other
+ * Looks for a batch on which the handlers depart from the specification. First one operation after the other
  * with the values where handlers most often go wrong: both keys the same, 0, negative amounts, just
  * what a bound leaves and one more, numbers past 2^31, 2^53 and 2^63; then batches at random. What
  * drifts is made smaller as long as it still does. The same seed tries the same batches.
@@ -66,7 +66,7 @@ type Hunting = {
   readonly handlers: readonly string[];
   readonly skipped: readonly string[];
   readonly keys: readonly string[];
-  /** Integers at which something may change, the plainest first. */
+  /** Boundary values, simplest first. */
   readonly edges: readonly bigint[];
   readonly try: (batch: readonly Trial[]) => {
     readonly drift: Drift | null;
@@ -132,7 +132,7 @@ function* batches(hunting: Hunting, { runs, seed }: HuntOptions): Generator<read
   }
 }
 
-/** Each handler with each edge, all its texts one key, and then two keys in turn. */
+/** Yields each handler with each boundary value, first on one key and then on pairs of keys. */
 function* directed(hunting: Hunting): Generator<Trial> {
   const { handlers, keys, edges } = hunting;
   const few = keys.slice(0, 4);
@@ -179,7 +179,7 @@ function trialOf(
   return input === undefined ? undefined : { operation, input };
 }
 
-/** Without one of its operations, or with one that is simpler. */
+/** Yields batches with one operation removed or simplified. */
 function simplerBatches({ keys }: Hunting) {
   return function* (batch: readonly Trial[]): Generator<readonly Trial[]> {
     if (batch.length > 1) for (const at of batch.keys()) yield batch.toSpliced(at, 1);

@@ -10,11 +10,11 @@ export type Chooser = {
   readonly below: (count: number) => number;
 };
 
-/** Lists are no longer, and types nest no deeper, than so many. */
+/** Limits on the length of generated lists and on the nesting of values. */
 const lengthMax = 3;
 const depthMax = 6;
 
-/** JSON of the type, its parts as chosen; `undefined` for a type that JSON cannot hold. */
+/** Generates JSON of the given type. Returns undefined for a type that JSON cannot express. */
 export function inputOf(
   type: Type,
   types: ValueTypes,
@@ -68,7 +68,7 @@ function dataOf(
   constructors: readonly Variant[],
   { inner, choose, depth }: Inside,
 ): ExactJson | undefined {
-  // Deep down, a constructor without fields ends it; a type that has none cannot be made so deep.
+  // At the depth limit, only constructors without fields are chosen.
   const ends = constructors.filter(({ fields }) => fields.length === 0);
   const among = depth >= depthMax ? ends : constructors;
   const variant = among[choose.below(among.length)];

@@ -4,7 +4,7 @@ export type Random = {
   readonly below: (count: number) => number;
 };
 
-/** Marsaglia's xorshift with a Weyl sequence ("Xorshift RNGs", 2003); never stuck, whatever the seed. */
+/** Returns Marsaglia's xorshift with a Weyl sequence ("Xorshift RNGs", 2003), which works for any seed. */
 export function randomFrom(seed: number): Random {
   let state = seed >>> 0;
   let weyl = 0;

@@ -1,6 +1,6 @@
 import { type ExactJson, isJsonArray } from "@receipts/formats/exact-json.ts";
 
-/** Simpler values than this one, the simplest first; `texts` are the plainest texts. */
+/** Yields simpler values, simplest first. `texts` lists the preferred strings. */
 export function* simpler(json: ExactJson, texts: readonly string[]): Generator<ExactJson> {
   if (typeof json === "bigint") yield* simplerIntegers(json);
   else if (typeof json === "string") yield* simplerTexts(json, texts);
@@ -43,9 +43,7 @@ function* simplerFields(
   }
 }
 
-/**
- * Goes to a simpler one that still `fails`, again and again, until none does or `tries` are used up.
- */
+/** Replaces the item by a simpler one that still fails, until there is none or `tries` runs out. */
 export function shrink<Item>(
   failing: Item,
   simplerThan: (item: Item) => Iterable<Item>,

@@ -2,7 +2,7 @@ import type { Place } from "../../bosatsu/tree/source.ts";
 import { type Fn, unit, type Value } from "../../bosatsu/tree/value.ts";
 import { asAction, type Cell } from "../../program/actions.ts";
 
-/** What every cell holds. The cell under judgement apart, since replay looks at it after each step. */
+/** The contents of all cells. The specified cell is separate, because replay reads it after each step. */
 export type World = {
   readonly state: Value;
   readonly others: ReadonlyMap<Cell, Value>;
@@ -12,7 +12,7 @@ type Write = { readonly cell: Cell; readonly place: Place };
 
 export type Ran = { readonly world: World; readonly writes: readonly Write[] };
 
-/** What a transaction goes back to when it has to wait. */
+/** The rollback point of a transaction that has to wait. */
 type Mark = { readonly world: World; readonly writes: number };
 
 /**
@@ -61,7 +61,7 @@ export function runAction(
   }
 }
 
-/** Takes off what comes next. A mark above it belongs to a transaction that has ended. */
+/** Pops the next continuation, dropping the marks of finished transactions. */
 function nextOf(pending: (Fn | Mark)[]): Fn | undefined {
   for (let each = pending.pop(); each !== undefined; each = pending.pop()) {
     if (typeof each === "function") return each;
@@ -78,7 +78,7 @@ function written(cell: Cell, judged: Cell, { state, others }: World, value: Valu
   return { state, others: new Map(others).set(cell, value) };
 }
 
-/** What the outermost transaction did before it had to wait has not happened. */
+/** Rolls back the outermost open transaction. */
 function waiting(ran: Ran, pending: readonly (Fn | Mark)[]): Ran {
   const mark = pending.find((each) => typeof each !== "function");
   if (mark === undefined) return ran;

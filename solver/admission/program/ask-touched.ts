@@ -13,8 +13,8 @@ import {
 import type { Program } from "./program.ts";
 
 /**
- * Asks about the keys that a batch touches, and about none else of a state that was given. A key may be new where
- * the program has a `Default`.
+ * Returns an `Ask` that reads only the needed keys of a given state, and creates missing keys if the
+ * program has a `Default`.
  */
 export function askingTouched(program: Program, start?: Start): Ask {
   if (start === undefined && program.specification.newKey === undefined) return asking(program);
@@ -25,7 +25,7 @@ export function askingTouched(program: Program, start?: Start): Ask {
   };
 }
 
-/** All keys that the specification starts with, or of a given state those that are needed, in their order. */
+/** Returns the balances of the needed keys, sorted by key. Without a given state, all initial keys are included. */
 function balancesOfTouched(
   program: Program,
   requests: readonly Request[],

@@ -32,14 +32,14 @@ export type Start = {
   readonly size: number;
   /** The balance that it has for a key. */
   readonly balanceOf: (key: string) => Int | undefined;
-  /** Its keys that are written nearly as this one. */
+  /** Returns the state's keys that are spelled almost like this one. */
   readonly near: (key: string) => readonly string[];
 };
 
-/** How to ask, and the state that was given, where one was. */
+/** An `Ask` and the state that it starts from, if one was given. */
 export type AskFrom = { readonly ask: Ask; readonly start: Start | undefined };
 
-/** `isPart`: the balances are those of some keys, and others may be in the state. */
+/** Returns an `Ask` over these balances. `isPart` means that the state may have more keys. */
 export function askingAbout(
   program: Program,
   initial: ReadonlyMap<string, Int>,
@@ -111,7 +111,7 @@ function keyStates(
       kind,
       limit: integerOf(program.evaluation.call(limit, key)),
     }));
-    // Most keys have the limits of the one before, and of many keys one list is enough.
+    // Neighbouring keys usually have equal limits; sharing the list saves memory.
     if (!isSameLimits(last, limits)) last = limits;
     return { key, initial: balance, limits: last };
   });
@@ -127,7 +127,7 @@ function isSameLimits(left: readonly Limit[], right: readonly Limit[]): boolean 
   );
 }
 
-/** Each bounded sum as a key of its own, called after its bound. */
+/** Returns a pseudo-key for each bounded sum, named after its bound. */
 function sumStates(
   { specification, evaluation }: Program,
   initial: ReadonlyMap<string, Int>,
@@ -138,7 +138,7 @@ function sumStates(
     if (initial.has(name)) {
       throw sourceFault(
         specification.place,
-        `The bound "${name}" of a sum is called like a key.`,
+        `The bound "${name}" of a sum has the same name as a key.`,
         "The result lists the sum among the keys, so it needs a name of its own.",
       );
     }
@@ -152,7 +152,7 @@ function sumStates(
   });
 }
 
-/** By key: the positions of the sums that it is part of. */
+/** Maps each key to the positions of the sums that include it. */
 function sumsByKey(keys: readonly KeyState[]): ReadonlyMap<number, readonly number[]> {
   const sums = new Map<number, number[]>();
   for (const [sum, { sumOf = [] }] of keys.entries()) {
@@ -161,7 +161,7 @@ function sumsByKey(keys: readonly KeyState[]): ReadonlyMap<number, readonly numb
   return sums;
 }
 
-/** What an operation changes of a sum is the sum of what it changes. */
+/** Adds the operation's net effects on bounded sums. */
 function withSums(operation: Operation, sums: ReadonlyMap<number, readonly number[]>): Operation {
   if (sums.size === 0) return operation;
   const net = new Map<number, Int>();
@@ -255,7 +255,7 @@ function operationOf(
     const delta = net[at] ?? 0;
     if (delta !== 0) effects.push({ key, delta });
   }
-  // A list that has grown has room for many more, and a large batch keeps all of these.
+  // Copying drops the spare capacity of grown arrays, which adds up in a large batch.
   const operation = {
     id,
     footprint: footprint.slice(),
@@ -266,7 +266,7 @@ function operationOf(
   return rule === undefined ? operation : refusedBy(rule, operation);
 }
 
-/** What is refused changes nothing. */
+/** Marks the operation as refused and removes its effects. */
 function refusedBy({ name }: Rule, operation: Operation): Operation {
   const { barred = { reason: "refused", rule: name } } = operation;
   return { ...operation, effects: [], barred };
@@ -277,7 +277,7 @@ export function textOf(key: Value): string {
   return key;
 }
 
-/** Where the name stands, or would be appended. Few rows are looked through faster than hashed. */
+/** Returns the name's index, or the length if it is new. For few rows a scan beats a hash map. */
 function placeIn(names: readonly string[], name: string): number {
   const at = names.indexOf(name);
   return at === -1 ? names.length : at;

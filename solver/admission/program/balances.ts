@@ -64,7 +64,7 @@ export function balancesOf(view: View, { call }: Evaluation): Balances {
   }
 }
 
-/** Answers again what was asked last: the state after a step is the one before the next. */
+/** Caches the last call, since the state after one step is the state before the next. */
 function remembering(ask: (state: Value) => Value): (state: Value) => Value {
   let last: { readonly state: Value; readonly answer: Value } | undefined;
   return (state) => {

@@ -27,7 +27,7 @@ export function findCell(
   if (first === undefined) {
     throw sourceFault(
       specification.place,
-      `The specification speaks of the cell "${specification.cell}", but no package exports a cell of that name.`,
+      `The specification names the cell "${specification.cell}", but no package exports a cell of that name.`,
       "Export the value that holds it from the package of the handlers.",
     );
   }

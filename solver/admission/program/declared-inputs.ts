@@ -86,7 +86,7 @@ function checkMade(
   }
 }
 
-/** Whether a list of rows works on the input: rows of exactly it, or, with an open type, of anything. */
+/** Returns whether a list of rows accepts the input type, either exactly or generically. */
 function takes(type: Type, input: Type, open: ReadonlySet<string> = new Set()): boolean {
   if (type.tag === "forall") {
     return takes(type.body, input, new Set([...open, ...type.vars.map(({ name }) => name)]));

@@ -2,17 +2,14 @@ import { changesBetween, inOrder, isEntries } from "../../bosatsu/evaluate/dict-
 import type { Data, Value } from "../../bosatsu/tree/value.ts";
 import { dataIn, fieldIn, textIn } from "../../program/values.ts";
 
-/** A key whose entry is another; `undefined` when it has none any more. */
+/** A changed key and its new entry; undefined if it was removed. */
 export type DictChange = { readonly key: string; readonly entry: Value | undefined };
 
 /**
- * The keys whose entries differ between two dictionaries of strings, each once, with its new entry.
- * Of two dictionaries of the host, one of which was made from the other, only what was changed between them
- * is looked at. Of Predef's trees what is the same object on both sides is not looked into, since an update
- * makes new nodes on one path and shares all others.
- *
- * It knows how a Dict is built: `Dict(order, entries)` with entries of the host where it knows the order,
- * else with Predef's tree, `Leaf` or `Branch(height, key, value, left, right)`.
+ * Returns the keys whose entries differ between two dictionaries with string keys. It skips shared
+ * structure, so the cost follows the size of the change when one was derived from the other. It relies on
+ * the layout `Dict(order, entries)`, where `entries` is native for orders that the host knows, and
+ * otherwise Predef's tree: `Leaf` or `Branch(height, key, value, left, right)`.
  */
 export function dictChanges(before: Value, after: Value): readonly DictChange[] {
   const [old, now] = [fieldIn(dataIn(before), 2), fieldIn(dataIn(after), 2)];
@@ -29,7 +26,7 @@ export function dictChanges(before: Value, after: Value): readonly DictChange[] 
   return changes;
 }
 
-/** All entries, in key order. */
+/** Returns all entries, in key order. */
 export function dictEntries(dict: Value): ReadonlyMap<string, Value> {
   const held = fieldIn(dataIn(dict), 2);
   if (isEntries(held)) return new Map(inOrder(held).map(([key, value]) => [asKey(key), value]));
@@ -43,7 +40,7 @@ function asKey(key: Value): string {
 
 function compareTrees(before: Data, after: Data, changes: DictChange[]): void {
   if (before === after) return;
-  // Two branches with one key; a leaf has none.
+  // Subtrees line up only if both roots are branches with the same key.
   if (before[0] === 0 || after[0] === 0 || before[2] !== after[2]) {
     compareEntries(entriesIn(before), entriesIn(after), changes);
     return;
@@ -53,7 +50,7 @@ function compareTrees(before: Data, after: Data, changes: DictChange[]): void {
   compareTrees(dataIn(before[5]), dataIn(after[5]), changes);
 }
 
-/** Where a new or a removed key has turned the tree, its parts are compared entry by entry. */
+/** Compares entry by entry, for dictionaries or subtrees whose shapes differ. */
 function compareEntries(
   old: ReadonlyMap<string, Value>,
   now: ReadonlyMap<string, Value>,

@@ -6,18 +6,17 @@ import type { Value } from "../../bosatsu/tree/value.ts";
 import type { Shown } from "../../program/shown-json.ts";
 
 /**
- * A short way for inputs of the plainest type: a struct of Ints, Strings and Bools, written as most
- * batches write them. It takes the type apart once, where `valueFromJson` and `shownJson` do for each
- * input.
+ * A fast path for inputs that are structs of Ints, Strings and Bools. It inspects the type once, whereas
+ * `valueFromJson` and `shownJson` do so for every input.
  */
 export type PlainInput = {
-  /** The input as `valueFromJson` reads it; `undefined` for what only that one can read, or refuse. */
+  /** Reads as `valueFromJson` does. Returns undefined if the caller must fall back to it. */
   readonly read: (json: ExactJson) => Value | undefined;
-  /** What `shownJson` makes of it. */
+  /** Returns what `shownJson` would. */
   readonly shown: (input: Value) => Shown;
 };
 
-/** `undefined` for any other type. `keep` may answer an equal text that is there already. */
+/** Returns the fast path, or undefined for other types. `keep` interns strings. */
 export function plainInput(
   type: Type,
   types: ValueTypes,
@@ -38,7 +37,7 @@ export function plainInput(
         if (value === undefined) return undefined;
         values.push(value);
       }
-      // A list that has grown has room for many more, and a large batch keeps all of these.
+      // Copying drops the spare capacity of a grown array, which adds up in a large batch.
       return [0, ...values];
     },
     // A field's name begins with a letter, so an object keeps every one, in this order.
@@ -79,10 +78,10 @@ function readerOf(tag: string, keep: (text: string) => string): Reader | undefin
   }
 }
 
-/** So many digits are a safe integer for sure. */
+/** Any number of up to 15 digits is a safe integer. */
 const digitsMax = 15;
 
-/** Decimal digits, as the only text of a small number. */
+/** Reads a small integer in canonical decimal form. Returns undefined for anything else. */
 export function readInt(json: ExactJson | undefined): number | undefined {
   if (typeof json !== "string") return undefined;
   const isNegative = json.charCodeAt(0) === 0x2d;

@@ -38,7 +38,7 @@ export function readRequests(
   const waitingIds = new Set(waiting.map(({ id }) => id));
   const operations: (BatchOperation | Deferred)[] = [...waiting];
   const requests: Request[] = [];
-  // What is wrong with the batch as such comes before what is wrong with an input.
+  // Errors in the batch's structure take precedence over errors in an input.
   let fault: FaultError | undefined;
   const read = (operation: BatchOperation, faultAt: FaultAt): void => {
     if (fault !== undefined) return;
@@ -69,12 +69,12 @@ export function readRequests(
   };
 }
 
-/** Of how many batches an operation was left out before; `undefined` for one that is new. */
+/** Returns how many batches have left the operation out, or undefined if it is new. */
 export function ageOf(operation: BatchOperation | Deferred | undefined): number | undefined {
   return operation !== undefined && "age" in operation ? operation.age : undefined;
 }
 
-/** Reads a batch operation by operation, as \`readBatch\` does; each is given with what tells its place. */
+/** Passes each operation to `take`, with a function that builds errors at its location. */
 export type BatchReader = (
   text: string,
   take: (operation: BatchOperation, faultAt: FaultAt) => void,
@@ -100,7 +100,7 @@ type Reading = {
 function readingFor(program: Program): Reading {
   const types = valueTypes(program.packages, program.evaluation);
   const plain = new Map<string, PlainInput>();
-  const keep = keeping();
+  const keep = interner();
   for (const [name, { input }] of program.handlers) {
     const found = plainInput(input, types, keep);
     if (found !== undefined) plain.set(name, found);
@@ -108,16 +108,16 @@ function readingFor(program: Program): Reading {
   return { program, types, plain };
 }
 
-/** How many texts are kept once for all that are equal. */
-const keptMax = 65_536;
+/** The most strings that are interned. */
+const internedMax = 65_536;
 
-/** One object for equal texts: a batch names the same few keys over and over. */
-function keeping(): (text: string) => string {
+/** Returns a function that interns strings, since a batch repeats the same few keys. */
+function interner(): (text: string) => string {
   const kept = new Map<string, string>();
   return (text) => {
     const known = kept.get(text);
     if (known !== undefined) return known;
-    if (kept.size < keptMax) kept.set(text, text);
+    if (kept.size < internedMax) kept.set(text, text);
     return text;
   };
 }

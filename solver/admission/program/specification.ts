@@ -26,7 +26,7 @@ export type Specification = {
   readonly operations: ReadonlyMap<string, DeclaredOperation>;
   readonly bounds: readonly DeclaredBound[];
   readonly properties: readonly DeclaredProperty[];
-  /** What a key starts with that the state does not have: an Option[Int]. */
+  /** Returns the initial balance of a key that the state lacks, as an Option[Int]. */
   readonly newKey: Fn | undefined;
   readonly place: Place;
 };
@@ -37,7 +37,7 @@ export type DeclaredOperation = {
   readonly rows: readonly Row[];
 };
 
-/** What an input has to meet, or nothing of it is done. */
+/** A condition on the input; an operation that fails it is refused. */
 export type Rule = { readonly name: string; readonly holds: Fn };
 
 export type View =
@@ -65,7 +65,7 @@ export type DeclaredProperty = {
 };
 
 /**
- * The one value of type `Spec[state]` among the packages: exported, or the last value of a package
+ * Returns the one value of type `Spec[state]` among the packages: exported, or the last value of a package
  * that exports none.
  */
 export function findSpecification(
@@ -105,7 +105,7 @@ function findDefault(packages: readonly CheckedPackage[], evaluation: Evaluation
     ({ type }) => argumentsOf(type, specPackage, "Default") !== undefined,
   );
   if (second !== undefined) {
-    throw sourceFault(second.place, "This is a second Default, and one has to speak for all keys.");
+    throw sourceFault(second.place, "This is a second Default, but a program may have only one.");
   }
   if (first === undefined) return undefined;
   return fnIn(dataIn(evaluation.value(first.package.resolved.name, first.global)), 1);
@@ -158,7 +158,7 @@ function readSpec(value: Value, place: Place): Omit<Specification, "state" | "ne
   };
 }
 
-/** A refusal names a bound or property, so a name has to say which. */
+/** Rejects duplicate names, because refusals identify bounds and properties by name. */
 function refuseRepeats(named: readonly { readonly name: string }[], place: Place): void {
   const seen = new Set<string>();
   for (const { name } of named) {
@@ -180,7 +180,7 @@ function readView(value: Value): View {
     : { tag: "entries", entries: fnIn(view, 1), balance: fnIn(view, 2) };
 }
 
-/** `Inc`, `Dec` and `Require`, in the order of their declaration. */
+/** Splits deltas into rules and rows. The tags are 0 for `Inc`, 1 for `Dec` and 2 for `Require`. */
 function readDeltas(deltas: readonly Data[]): DeclaredOperation {
   return {
     rules: deltas.flatMap((delta) =>

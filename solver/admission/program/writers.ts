@@ -5,10 +5,8 @@ import { predef, type Type, unapply } from "../../bosatsu/tree/type.ts";
 import { ioPackage } from "../../program/actions.ts";
 
 /**
- * Which top-level values can write a cell, read off the compiled code. A program that writes has to
- * mention `write` and has to get hold of the cell, and both can only come from what its code mentions,
- * in its own package, in a lambda or in an imported one. So the answer errs on one side only: what is
- * said not to write does not.
+ * Returns whether a top-level value may write the cell. To write, code must mention both `write` and the
+ * cell, directly or through other values. The analysis is conservative: `false` is always right.
  */
 export type Writers = (value: GlobalRef) => boolean;
 
@@ -52,7 +50,7 @@ function indexProgram(packages: readonly CheckedPackage[]): Program {
   );
 }
 
-/** No package name holds a space. */
+/** Joins the names with a space, which no package name contains. */
 function keyOf({ package: packageName, name }: GlobalRef): string {
   return `${packageName} ${name}`;
 }
@@ -95,7 +93,7 @@ function collect(definition: Expr, program: Program, mentions: Mentions): readon
   return globals;
 }
 
-/** A top-level value that is made by `cell` on the spot names one cell for sure. */
+/** Returns the key of a top-level value defined directly by `cell(…)`, which surely names one cell. */
 function cellNamedBy(target: Expr | undefined, program: Program): string | undefined {
   if (target?.tag !== "global") return undefined;
   const key = keyOf(target);
@@ -113,7 +111,7 @@ function isGlobal(expr: Expr, key: string): boolean {
   return expr.tag === "global" && keyOf(expr) === key;
 }
 
-/** Whether a value of the type could have an IO or a function in it. What is not known to be plain may. */
+/** Returns whether a value of the type could contain an IO or a function; true when in doubt. */
 function mayHoldPrograms(
   type: Type,
   packages: readonly CheckedPackage[],

@@ -7,13 +7,12 @@ export type NamedOrder = {
   readonly order: readonly number[];
 };
 
-/** `witness`: the order of the write alone. `all`: also orders chosen to hurt, and subsets. */
+/** `witness`: only the order of the write. `all`: also adversarial orders, and subsets. */
 export type ReplayOption = "witness" | "all";
 
 /**
- * The order to write in, and two that are chosen to hurt: what a handler refuses only when little is
- * left shows up in one of them. In each, the operations of a searched component keep the order that
- * was found for them, since no other was promised.
+ * Returns the order of the write and two adversarial orders, which expose handlers that refuse when little
+ * is left. Operations of a searched component always keep their witness order, the only one guaranteed.
  */
 export function replayOrders(
   question: Question,
@@ -31,7 +30,7 @@ export function replayOrders(
   ];
 }
 
-/** The order that the write has to follow; any order would do when nothing was searched for. */
+/** Returns the order that the write has to follow; any order would do when nothing was searched for. */
 export function witnessOrder(decision: Decision): readonly number[] {
   return keepWitnesses(decision, admittedInOrder(decision));
 }
@@ -57,8 +56,8 @@ function keepWitnesses(decision: Decision, order: readonly number[]): readonly n
 }
 
 /**
- * Each key is debited before it is credited, as far as that can be had: an operation waits until all
- * debits of the keys that it credits have been made. Where they wait for each other, the earliest goes.
+ * Orders debits before credits where possible: an operation waits for all debits of the keys that it
+ * credits. The earliest operation breaks a cycle.
  */
 function debitsFirst(question: Question, arrival: readonly number[]): readonly number[] {
   const { debitsLeft, creditors } = countDebits(question, arrival);
@@ -98,7 +97,7 @@ function debitsFirst(question: Question, arrival: readonly number[]): readonly n
   return placed;
 }
 
-/** By key: how many operations debit it, and which ones credit it. */
+/** Returns, for each key, how many operations debit it and which ones credit it. */
 function countDebits(
   question: Question,
   arrival: readonly number[],
@@ -114,7 +113,6 @@ function countDebits(
   return { debitsLeft, creditors };
 }
 
-/** No effect is zero. */
 function effectsOf(question: Question, at: number): readonly Effect[] {
   return question.operations[at]?.effects ?? [];
 }

@@ -13,19 +13,18 @@ export type Replay = {
   readonly steps: number;
   readonly subsets: SubsetsReplayed;
   readonly drift: Drift | undefined;
-  /** What the write leaves: the state after the order to write in, or the first one where nothing is written. */
+  /** The state after the write, or the initial state if nothing is written. */
   readonly final: Value;
 };
 
-/** The solver admitted something that its own replay shows to be unsafe: a fault of ours. */
+/** Thrown when replay shows an admitted set to be unsafe, which is a bug in the solver. */
 export class Contradiction extends Error {}
 
 const noSubsets: SubsetsReplayed = { groups: 0, of: 0, steps: 0 };
 
 /**
- * Runs what was admitted through the real handlers: in the order of the write, in orders chosen to
- * hurt, and small groups of operations that share keys from every subset of theirs. Stops at the first
- * drift.
+ * Runs the admitted operations through the real handlers: in the order of the write, in adversarial
+ * orders, and from every subset of small groups that share keys. Stops at the first drift.
  */
 export function replay(
   replaying: Replaying,
@@ -39,7 +38,7 @@ export function replay(
     const drift = { ...atStart, order: "start", after: [], operation: undefined, place } as const;
     return { ...none, drift };
   }
-  const done = doneThoughRefused(replaying, decision);
+  const done = driftOfRefused(replaying, decision);
   if (done !== undefined) return { ...none, steps: 1, drift: done };
   if (!decision.admitted.includes(true)) return { ...none, drift: undefined };
   const promises = promisesOf(replaying.question);
@@ -60,8 +59,8 @@ export function replay(
   return { orders, steps, ...replayed, final: replayed.drift === undefined ? final : none.final };
 }
 
-/** What the specification refuses has to change nothing when it runs. */
-function doneThoughRefused(replaying: Replaying, decision: Decision): Drift | undefined {
+/** Returns a drift if an operation that the specification refuses changes a balance when run. */
+function driftOfRefused(replaying: Replaying, decision: Decision): Drift | undefined {
   const world = startOf(replaying);
   const balances = (key: number): Int => replaying.question.keys[key]?.initial ?? 0;
   for (const [at, reason] of decision.reasons.entries()) {

@@ -4,17 +4,17 @@ import { fieldIn, isData } from "../../program/values.ts";
 import type { World } from "../program/actions.ts";
 import type { Stepped } from "./step.ts";
 
-/** A world that was reached, however often and in whatever way. */
+/** A distinct world that replay has reached. */
 export type State = {
   readonly world: World;
   readonly sum: number;
-  /** By operation: how it ran from here. */
+  /** The cached outcome of running each operation from here. */
   readonly after: Map<number, Stepped>;
 };
 
 /**
- * Keeps one state of all worlds that no program can tell apart. It is asked with a sum that is the same
- * modulo 2^32 for worlds that are the same; it need not differ for others.
+ * Returns a function that interns indistinguishable worlds. `sum` is a hash: equal worlds must have equal
+ * sums modulo 2^32.
  */
 export function knownStates(): (world: World, sum: number) => State {
   const bySum = new Map<number, State[]>();
@@ -39,21 +39,17 @@ function isSameWorld(left: World, right: World): boolean {
   return true;
 }
 
-/** How many parts are compared; values that are not seen to be the same by then are taken for different. */
+/** The budget of a comparison. Values that exceed it count as different. */
 const partsMax = 1_000;
 
-/**
- * Whether the values are made of the same parts, so that no program can tell them apart. Functions and
- * objects of the host are the same only as themselves. States that come from one share most of their
- * parts, and what is shared is not looked into.
- */
+/** Compares values structurally, skipping shared parts. Functions and host objects are compared by identity. */
 export function isSameValue(left: Value, right: Value): boolean {
   return isSame(left, right, { parts: partsMax });
 }
 
 function isSame(left: Value, right: Value, budget: { parts: number }): boolean {
   let [one, other] = [left, right];
-  // Goes on with the last field in place of asking itself: a list lies in it as deep as it is long.
+  // Loop on the last field instead of recursing, because a list nests as deep as it is long.
   while (!Object.is(one, other)) {
     budget.parts -= 1;
     if (budget.parts < 0 || !isData(one) || !isData(other)) return isSameDict(one, other, budget);

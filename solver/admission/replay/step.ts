@@ -27,10 +27,10 @@ export type Difference = {
 
 export type Stepped = Ran & { readonly difference: Difference | undefined };
 
-/** Balances by the place of the key: a list, which is read without a call, or who works one out when asked. */
+/** Balances by key position: an array for speed, or a function that computes them on demand. */
 export type BalancesBefore = readonly Int[] | ((key: number) => Int);
 
-/** The real state before anything has run. */
+/** Returns the real state before anything has run. */
 export function startOf({ program, start }: Replaying): World {
   return { state: start?.state ?? program.cell.cell.initial, others: new Map() };
 }
@@ -57,7 +57,7 @@ export function step(
   return { world: ran.world, writes: ran.writes, difference };
 }
 
-/** Sums stand after the keys, and no handler knows of them. */
+/** Drops the effects on sums, which come after the keys and are unknown to handlers. */
 function effectsOnKeys(
   { question, places }: Replaying,
   effects: readonly Effect[],
@@ -66,7 +66,7 @@ function effectsOnKeys(
   return effects.filter(({ key }) => key < places.size);
 }
 
-/** How the state that the cell really starts with differs from the specification's. */
+/** Returns how the state that the cell really starts with differs from the specification's. */
 export function differenceAtStart(replaying: Replaying): Difference | undefined {
   const { program, question, start } = replaying;
   if (start !== undefined) return undefined;
@@ -75,7 +75,7 @@ export function differenceAtStart(replaying: Replaying): Difference | undefined 
   return firstDifference(replaying, [], changed, (key) => question.keys[key]?.initial ?? 0);
 }
 
-/** The first key, in the order of the view, that is not as declared; keys that nobody knows come last. */
+/** Returns the first key, in view order, whose balance is not as declared. Unknown keys come last. */
 function firstDifference(
   { question, places, start }: Replaying,
   effects: readonly Effect[],
@@ -106,10 +106,10 @@ function balanceBefore(balances: BalancesBefore, key: number): Int {
   return typeof balances === "function" ? balances(key) : (balances[key] ?? 0);
 }
 
-/** More effects than these are better looked up than looked through. */
+/** Above this many effects, a map is faster than a scan. */
 const fewEffects = 8;
 
-/** Whether just the keys with effects have changed, each by its effect: so it is nearly always. */
+/** Checks the common case quickly: exactly the declared keys changed, by the declared amounts. */
 function isAsDeclared(
   { keys }: Question,
   effects: readonly Effect[],
@@ -125,7 +125,7 @@ function isAsDeclared(
   return true;
 }
 
-/** Where to look for the cause: the step's last write, or the handler when it wrote nothing. */
+/** Returns where to look for the cause: the step's last write, or the handler when it wrote nothing. */
 export function placeToBlame({ program, requests }: Replaying, at: number, ran: Ran): Place {
   const last = ran.writes.findLast(({ cell }) => cell === program.cell.cell) ?? ran.writes.at(-1);
   if (last !== undefined) return last.place;

@@ -53,7 +53,7 @@ export function replaySubsets(
   return { subsets: { groups: replayed, of: groups.length, steps }, drift: undefined };
 }
 
-/** One step for each subset and each thing outside it. */
+/** Counts one step for each subset and each operation outside it. */
 function stepsMost(things: number): number {
   return things * 2 ** (things - 1);
 }
@@ -73,7 +73,7 @@ function groupsOf({ question }: Replaying, decision: Decision): readonly (readon
   );
 }
 
-/** Whether a subset of the group keeps the step properties: another state was never promised. */
+/** Returns a test of whether a subset keeps the step properties. Other states carry no guarantee. */
 function allowedIn(group: readonly number[], decision: Decision): (subset: number) => boolean {
   const touched = new Set(group.flatMap((at) => decision.componentOf.get(at) ?? []));
   const searched = Array.from(touched).flatMap((at) => {
@@ -93,9 +93,8 @@ function allowedIn(group: readonly number[], decision: Decision): (subset: numbe
 }
 
 /**
- * Runs a group from each of its subsets that is allowed: every operation from every one that it is not
- * in. Stops at the first drift. Where subsets lead to the same state, a handler cannot tell them apart,
- * and runs from it once: of equal transfers it takes only as many states as there are transfers.
+ * Runs each operation from every allowed subset that lacks it, and stops at the first drift. Subsets that
+ * lead to the same state share one run of the handler.
  */
 export function replayFromSubsets(
   replaying: Replaying,
@@ -104,7 +103,7 @@ export function replayFromSubsets(
 ): { readonly steps: number; readonly drift: Drift | undefined } {
   const stateOf = knownStates();
   const reached: (State | undefined)[] = [stateOf(startOf(replaying), 0)];
-  // By subset: the thing that came last when it was first reached. A state is let go once it was left.
+  // By subset: the operation that first completed it. States are released once they are expanded.
   const last = new Int8Array(2 ** group.length).fill(-1);
   let steps = 0;
   for (let subset = 0; subset < last.length; subset += 1) {
@@ -145,7 +144,7 @@ function stepFrom(
   return stepped;
 }
 
-/** A sum over the changes: what leads to the same balances adds up to the same, and little else does. */
+/** Hashes an operation's effects additively, so that equal balances get equal sums. */
 function sumOf({ question }: Replaying, at: number): number {
   let sum = 0;
   for (const { key, delta } of question.operations[at]?.effects ?? []) {
@@ -155,7 +154,7 @@ function sumOf({ question }: Replaying, at: number): number {
   return sum;
 }
 
-/** Bits that have nothing to do with those of another key. MurmurHash3's last step. */
+/** Hashes a key's position with MurmurHash3's finaliser. */
 function weightOf(key: number): number {
   let bits = Math.imul(key + 1, 0x9e3779b1);
   bits = Math.imul(bits ^ (bits >>> 16), 0x85ebca6b);
@@ -163,7 +162,7 @@ function weightOf(key: number): number {
   return bits ^ (bits >>> 16);
 }
 
-/** The operations of a subset in the order in which they reached it. */
+/** Returns the operations of a subset in the order in which they reached it. */
 function orderTo(group: readonly number[], subset: number, last: Int8Array): readonly number[] {
   const order: number[] = [];
   for (let left = subset; left !== 0; ) {
@@ -176,7 +175,7 @@ function orderTo(group: readonly number[], subset: number, last: Int8Array): rea
   return order.reverse();
 }
 
-/** Balances after a subset has run, added up when the first one is asked for. */
+/** Returns the balances after a subset has run, computed on first use. */
 function balancesAfter(
   { question }: Replaying,
   group: readonly number[],

@@ -24,8 +24,8 @@ export type AdmissionFiles = Pick<
 >;
 
 /**
- * The result as the file shows it; its keys and operations are made each time they are asked for, since
- * in a large batch they take more room than all that they are made of. A drift takes back every verdict.
+ * Builds the result. Keys and operations are rebuilt on each iteration, because storing them would take
+ * more memory than the rest of a large batch. A drift revokes every verdict.
  */
 export function resultInParts(judged: Judged, files: AdmissionFiles): AdmissionInParts {
   const { question, replay } = judged;
@@ -65,7 +65,7 @@ const noReplay = {
   drift: null,
 } as const;
 
-/** Whether the result says what the first version of its schema has no field for. */
+/** Returns whether the result needs version 2 of the schema. */
 function isNewer({ decision }: Judged, { state, handlers }: AdmissionFiles): boolean {
   const isGiven = state !== undefined || handlers !== undefined;
   return isGiven || decision.reasons.some((reason) => reason?.reason === "refused");
@@ -104,7 +104,7 @@ function nothingAdmitted(decision: Decision): Decision {
   };
 }
 
-/** True of a batch that has operations and no verdict on any. */
+/** Returns whether the batch has operations and all are inconclusive. */
 function nothingDecided({ reasons }: Decision): boolean {
   return reasons.length > 0 && reasons.every(isUndecided);
 }

@@ -7,13 +7,13 @@ import {
 } from "@receipts/formats/admission-sentences.ts";
 import type { AdmissionInParts } from "@receipts/formats/admission-text.ts";
 
-/** What a terminal shows of an admission: a line an operation, then what holds of the whole. */
+/** Yields the report: one line per operation, then the totals, then any explanations. */
 export function* admissionLines(admission: AdmissionInParts, explain: boolean): Generator<string> {
-  // Once: in a large batch each operation is made anew for who asks again.
+  // Iterate only once, because each pass rebuilds the operations.
   const rows = Array.from(admission.operations, rowOf);
   yield* table(rows);
   yield "\n";
-  for (const line of whole(admission, rows)) yield `${line}\n`;
+  for (const line of totals(admission, rows)) yield `${line}\n`;
   if (!explain) return;
   let isFirst = true;
   for (const sentence of sentences(admission)) {
@@ -22,35 +22,35 @@ export function* admissionLines(admission: AdmissionInParts, explain: boolean): 
   }
 }
 
-/** How many operations a terminal shows a line each, and of how many of more it says why they were left out. */
+/** A terminal lists up to `listedMax` operations; for a larger batch it explains the first `explainedMax` left out. */
 const listedMax = 40;
-const toldMax = 10;
+const explainedMax = 10;
 
 /**
- * The same for who looks at a terminal: of a large batch what holds of the whole, and why the first were left out.
- * \`result\` is the file that the rest is in.
+ * Yields the report for a terminal, which shows only totals and the first explanations of a large batch.
+ * `result` is the path of the file that has the rest.
  */
 export function* summaryLines(
   admission: AdmissionInParts,
   explain: boolean,
   result: string | undefined,
 ): Generator<string> {
-  const told = Array.from(admission.operations, ({ verdict }) => ({ verdict }));
-  if (told.length <= listedMax) return yield* admissionLines(admission, explain);
-  for (const line of whole(admission, told)) yield `${line}\n`;
-  const left = told.filter(({ verdict }) => verdict !== "admitted").length;
+  const verdicts = Array.from(admission.operations, ({ verdict }) => ({ verdict }));
+  if (verdicts.length <= listedMax) return yield* admissionLines(admission, explain);
+  for (const line of totals(admission, verdicts)) yield `${line}\n`;
+  const left = verdicts.filter(({ verdict }) => verdict !== "admitted").length;
   if (left > 0) yield "\n";
-  let missing = Math.min(left, toldMax);
+  let missing = Math.min(left, explainedMax);
   for (const operation of admission.operations) {
     if (missing === 0) break;
     if (operation.verdict === "admitted") continue;
     missing -= 1;
     for (const sentence of sentencesOf(operation, admission)) yield `${sentence}\n`;
   }
-  if (left <= toldMax) return;
+  if (left <= explainedMax) return;
   const how =
-    result === undefined ? "--result FILE keeps them" : `yichus explain ${result} ID tells of one`;
-  yield `\n${left - toldMax} more are not admitted: ${how}.\n`;
+    result === undefined ? "--result FILE keeps them" : `yichus explain ${result} ID explains one`;
+  yield `\n${left - explainedMax} more are not admitted: ${how}.\n`;
 }
 
 function* sentences(admission: AdmissionInParts): Generator<string> {
@@ -75,7 +75,7 @@ function remark(operation: AdmissionOperation): string {
   }
 }
 
-function whole(admission: AdmissionInParts, operations: Iterable<Verdict>): readonly string[] {
+function totals(admission: AdmissionInParts, operations: Iterable<Verdict>): readonly string[] {
   const { order, price, replay, starving } = admission;
   const lines = [`${countsOf(operations)}.`];
   if (starving !== undefined && starving.length > 0) {
@@ -97,7 +97,7 @@ function whole(admission: AdmissionInParts, operations: Iterable<Verdict>): read
   return lines;
 }
 
-/** Columns as wide as their widest cell; no space at the end of a line. */
+/** Yields aligned columns without trailing spaces. */
 function* table(rows: readonly Row[]): Generator<string> {
   const widths = head.map((title, column) =>
     rows.reduce((width, { cells }) => Math.max(width, cells[column]?.length ?? 0), title.length),

@@ -3,24 +3,24 @@ import type { Type } from "../../bosatsu/tree/type.ts";
 import { plainName } from "../../program/plain-name.ts";
 import { structOf } from "../program/plain-input.ts";
 
-/** What the columns of a table of balances are for. */
+/** The roles of the columns in a table of balances. */
 export type Columns = {
-  /** As they are called in the file, or as they would be. */
+  /** The column names from the file, or the defaults. */
   readonly heading: readonly string[];
   /** The place of the column that names the key. */
   readonly key: number;
-  /** Of an entry that is one number: the place of its column. Of a struct: of each field, where it has one. */
+  /** The index of the balance column or, for a struct, of each field's column if present. */
   readonly entry: number | readonly (number | undefined)[];
 };
 
-/** What a state has for each key, where it is a dictionary from texts. */
+/** Returns the value type of a dictionary with string keys, or undefined for other types. */
 export function entryType(type: Type, types: ValueTypes): Type | undefined {
   const shape = shapeOf(type, types);
   const isByText = shape.tag === "Dict" && shapeOf(shape.key, types).tag === "String";
   return isByText ? shape.value : undefined;
 }
 
-/** Columns as they are written where no file says how they are called. */
+/** Returns the default columns, used when no input file names them. */
 export function usualColumns(entry: Type, types: ValueTypes): Columns {
   const fields = structOf(entry, types)?.fields;
   if (fields === undefined) return { heading: ["key", "balance"], key: 0, entry: 1 };
@@ -29,8 +29,8 @@ export function usualColumns(entry: Type, types: ValueTypes): Columns {
 }
 
 /**
- * Finds out what columns are for, by their names in any letter case: those of a struct's fields are its fields, and
- * the one that is left names the key. Answers with a sentence where it cannot be told.
+ * Matches columns to a struct's fields by name, ignoring case; the remaining column is the key. Returns an
+ * error message if that fails.
  */
 export function columnsOf(
   heading: readonly string[],

@@ -21,7 +21,7 @@ import { type StateForm, stateText } from "./state-text.ts";
 export function givenStates(): {
   /** Throws a `FaultError` that names the file and the place. */
   readonly askFrom: (program: Program, source: Source | undefined) => AskFrom;
-  /** Writes a state as the file of this name is, or else as the one that was given. */
+  /** Encodes a state in the format that the path's extension implies, or else in that of the input. */
   readonly nextStateText: (state: Value, path: string) => string | undefined;
 } {
   let write: ((state: Value, path: string) => string) | undefined;
@@ -47,7 +47,7 @@ function readState({ path, text }: Source, type: Type, types: ValueTypes): Read 
   if (!isJson) {
     if (entry === undefined) {
       throw sourcesFault(
-        `${path}: this is a table, and the state of this program is no dictionary from texts.`,
+        `${path}: this is a table, and the state of this program is not a dictionary with string keys.`,
         "Give the state as JSON, as `yichus eval PACKAGE::name --format json` writes such a value.",
       );
     }
@@ -102,13 +102,13 @@ function startAt(program: Program, state: Value, path: string): Start {
   };
 }
 
-/** For so many names all keys are looked through: each costs a look at every key. */
-const askedMax = 20;
+/** The most unknown keys that get suggestions, since each needs a scan of all keys. */
+const suggestedMax = 20;
 
 function remembering(near: (key: string) => readonly string[]): Start["near"] {
   const known = new Map<string, readonly string[]>();
   return (key) => {
-    const found = known.get(key) ?? (known.size < askedMax ? near(key) : []);
+    const found = known.get(key) ?? (known.size < suggestedMax ? near(key) : []);
     known.set(key, found);
     return found;
   };

@@ -12,12 +12,12 @@ import { ageOf, type Queue } from "../program/requests.ts";
 
 type StateFile = { readonly path: string; readonly sha256: string };
 
-/** States by which the next batch can tell whether its own is the right one. */
+/** The states before and after the write, which let the next batch detect stale balances. */
 type States = { readonly given: StateFile | undefined; readonly next: string | undefined };
 
 /**
- * Reads what earlier batches have left out. Throws a `FaultError` where it is no such file, and where it waits for
- * another state than the one that is given: what the last write took would be taken twice.
+ * Reads the queue of deferred operations. Throws a `FaultError` if the file is invalid or belongs to
+ * another state, because the last write's amounts would then be spent twice.
  */
 export function readQueue(
   { path, text }: Source,
@@ -76,10 +76,7 @@ async function stateAfter({ given, next }: States): Promise<QueueState | undefin
   return given && { spent: given.sha256 };
 }
 
-/**
- * Operations that are left out, in the order they arrived, those that were carried before the others.
- * A drift takes back every verdict, so then all that was carried waits on, and it is no older.
- */
+/** Returns the operations to carry, in arrival order. After a drift, the carried ones stay queued without ageing. */
 function deferredBy({ operations, decision, replay: replayed }: Judged): readonly Deferred[] {
   return (operations ?? []).flatMap((operation, at) => {
     const age = ageOf(operation) ?? 0;

@@ -54,14 +54,14 @@ export function readTable(
   return { state: gather.gathered(), columns, separator };
 }
 
-/** Two columns are best known by the numbers below one of them; a struct's by the names of its fields. */
+/** Finds the heading: preferably a fitting row with numbers below it, otherwise the first fitting row. */
 function headingIn(text: string, entry: Type, types: ValueTypes): ReturnType<typeof findHeading> {
   const isFit = (cells: readonly string[]): boolean =>
     typeof columnsOf(cells, entry, types) === "object" && !cells.some(isNumber);
   let above: readonly string[] = [];
   const found = findHeading(text, (cells, next) => {
     const isAboveNumbers = isFit(cells) && next.length === cells.length && next.some(isNumber);
-    // Below a row that fits as well, this one has a cell that should be a number and is none.
+    // If the row above also fits, this one is probably data with a malformed number.
     const isFirst = !isFit(above) || cells.some((cell) => plainName(cell) === "balance");
     above = cells;
     return isAboveNumbers && isFirst;
@@ -83,9 +83,7 @@ function unreadable(path: string, { code, row = 1 }: { code: string; row?: numbe
         `${path}: the file is empty.`,
         "A table begins with a row such as `key,balance`.",
       )
-    : sourcesFault(
-        `${path}: row ${row}: a quote is not closed, or stands in the middle of a cell.`,
-      );
+    : sourcesFault(`${path}: row ${row}: a quote is not closed, or is in the middle of a cell.`);
 }
 
 /** Reads rows as a database writes them in JSON: objects with a field for each column. */
@@ -119,7 +117,7 @@ function gathering(
   { columns, entry, types }: { columns: Columns; entry: Type; types: ValueTypes },
 ): {
   readonly add: (cell: CellOf, key: string, place: string) => void;
-  /** Tells whether it could be added: the other way says why it could not. */
+  /** Fast path. Returns false on failure; `add` then reports the reason. */
   readonly addValue: (key: string, value: Value) => boolean;
   readonly gathered: () => Value;
 } {
@@ -138,7 +136,7 @@ function gathering(
         const [balance = ""] = columns.heading.filter((_, at) => at === columns.entry);
         throw fault(`${problem?.pointer.slice(1) || balance}: ${problem?.message}`);
       }
-      if (!add(key, value.value)) throw fault(`the key ${inMessage(key)} stands here twice`);
+      if (!add(key, value.value)) throw fault(`the key ${inMessage(key)} appears twice`);
     },
   };
 

@@ -20,9 +20,9 @@ export type StateForm =
 type Writing = {
   readonly type: Type;
   readonly types: ValueTypes;
-  /** That of the state before. */
+  /** The format of the input state. */
   readonly form: StateForm;
-  /** Where it goes: the ending of the name says which form it has. */
+  /** The output path, whose extension chooses the format. */
   readonly path: string;
 };
 
@@ -36,7 +36,7 @@ export function stateText(state: Value, { type, types, form, path }: Writing): s
   }
   if (entry === undefined) {
     throw sourcesFault(
-      `${path}: the state of this program is no dictionary from texts, so it is no table.`,
+      `${path}: the state of this program is not a dictionary with string keys, so it cannot be written as a table.`,
       "Give the file a name that ends in .json.",
     );
   }
@@ -54,7 +54,7 @@ function jsonOf(value: Value, type: Type, types: ValueTypes): string {
   throw sourcesFault(`The state cannot be written: ${written.problem.message}.`);
 }
 
-/** For each key its cells by column, as JSON; none where a column stands for nothing. */
+/** Yields each key's row, with the cells as JSON text. */
 function* cellsOf(
   state: Value,
   entry: Type,
@@ -99,13 +99,13 @@ function tableText(
   return lines.join("");
 }
 
-/** Texts and numbers stand in a cell without JSON's quotes, and nothing is an empty cell. */
+/** Converts JSON to a cell: strings lose their quotes, and null becomes empty. */
 function cellText(json: string): string {
   if (json === "null") return "";
   return json.startsWith('"') ? String(JSON.parse(json)) : onOneLine(json);
 }
 
-/** Line breaks of JSON stand between its parts only: within a text they are escapes. */
+/** Joins the lines of JSON text. This is safe because strings escape their line breaks. */
 function onOneLine(json: string): string {
   return json.replaceAll(/\n */g, " ");
 }

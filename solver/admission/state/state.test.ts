@@ -96,7 +96,7 @@ test.each(forms)("%s", async (_, text) => {
 test.each([
   ["", "state: the file is empty."],
   ["A,200\nB,60\n", "state: row 1: there is no row that names the columns."],
-  ["account,balance\nA,5\nA,6\n", 'state: row 3: the key "A" stands here twice.'],
+  ["account,balance\nA,5\nA,6\n", 'state: row 3: the key "A" appears twice.'],
   ["account,balance\nA,5.5\n", 'state: row 2: column "balance": "5.5" is no whole number.'],
   ["account,free\nA,NaN\nB,60\n", 'state: row 2: column "free": "NaN" is no whole number.'],
   ["account,balance\nA,n/a\nB,60\n", 'state: row 2: column "balance": "n/a" is no whole number.'],
