@@ -24,7 +24,7 @@ describe("the command", () => {
     const { status, stdout, stderr } = bench(...part, "--out", now ?? "");
     expect(stderr).toMatch(/^language\/starting {2}1 figure(, 1 target not met)?\n$/);
     expect(status).toBe(0);
-    expect(stdout).toMatch(/`yichus check`.* ms .*×.* {2}≤ 4×/);
+    expect(stdout).toMatch(/`yichus admit`.* ms .*×.* {2}≤ 3×/);
     expect(stdout).toMatch(/[01] of 1 targets met/);
     const { figures, machine } = decodeBenchmark(readFileSync(now ?? "", "utf8"));
     expect(figures.map(({ id, outcome }) => `${id} ${outcome.status}`)).toEqual([

@@ -1,4 +1,5 @@
 import { runInShell } from "@receipts/command-line/run-in-shell.ts";
 import { yichusInShell } from "./shell-commands.ts";
 
-await runInShell(yichusInShell, {});
+// Not awaited: this file is also bundled as CommonJS, which has no top-level `await`.
+void runInShell(yichusInShell, {});

@@ -1,15 +1,11 @@
-import { execFileSync } from "node:child_process";
-import { bundlePrograms } from "../../scripts/programs/bundle.ts";
 import { compile } from "../../solver/bosatsu/compile.ts";
 import type { Source } from "../../solver/bosatsu/tree/source.ts";
 import { type Found, type Part, paired } from "../harness/part.ts";
-import { inTurns, inTurnsByClock } from "../harness/timing.ts";
+import { inTurns } from "../harness/timing.ts";
 
-const demo = new URL("../../content/demos/admission/", import.meta.url);
-const demoFiles = ["ledger.bosatsu", "ledger.spec.bosatsu", "ledger_handlers.bosatsu"];
 const lines = 5000;
 
-/** The front end on packages that differ in length alone. The library is compiled before. */
+/** Measures the front end on packages that differ only in length, with the library already compiled. */
 export const compilingPart: Part = {
   name: "compiling",
   figures: [
@@ -36,38 +32,6 @@ export const compilingPart: Part = {
   },
 };
 
-/** The bundled command on the demo, beside a Node that does nothing. */
-export const startingPart: Part = {
-  name: "starting",
-  figures: [
-    {
-      id: "language/cold-start",
-      title: {
-        en: "`yichus check` of the admission demo, from its start",
-        ja: "受理デモの `yichus check`（起動から）",
-      },
-      unit: "ms",
-      better: "less",
-      reference: { en: "a Node that does nothing", ja: "何もしない Node" },
-      target: { of: "ratio", limit: 4 },
-    },
-  ],
-  async measure(rounds): Promise<Found> {
-    const bundle = (await bundlePrograms(["yichus"])).get("yichus");
-    if (bundle === undefined) throw new Error("there is no bundle of yichus");
-    const files = demoFiles.map((name) => new URL(name, demo).pathname);
-    const starting = (...args: readonly string[]) => {
-      return () => execFileSync(process.execPath, args, { stdio: "pipe" });
-    };
-    // A process starts in a tenth of a second, and starts differ.
-    const [check, nothing] = await inTurnsByClock(
-      [starting(bundle, "check", ...files), starting("-e", "0")],
-      rounds * 4,
-    );
-    return { figures: { "language/cold-start": paired(check, nothing) } };
-  },
-};
-
 function checking(sources: readonly Source[]): () => void {
   return () => {
     const { failed, problems } = compile(sources);
@@ -75,7 +39,7 @@ function checking(sources: readonly Source[]): () => void {
   };
 }
 
-/** Definitions of the usual kinds, each of which uses the one before it. Eleven lines each. */
+/** Returns a package of typical definitions, eleven lines each, where each uses the one before. */
 function longPackage(length: number): Source {
   const definitions = Array.from({ length: Math.floor((length - 4) / 11) }, (_, at) => {
     const before = at === 0 ? "n.add(1)" : `step${at - 1}(n)`;

@@ -24,7 +24,7 @@ const manifestSchema = z.object({
   dependencies: z.record(z.string(), z.string()),
 });
 
-/** Of each program: its folder, what stays a package beside the bundle, and what its example is. */
+/** Each program's folder, the dependencies that stay outside its bundle, and its example. */
 const contents = {
   yichus: { folder: "solver", kept: [], example: "content/demos/admission" },
   evenly: {
@@ -34,10 +34,10 @@ const contents = {
   },
 } as const satisfies Record<Program, unknown>;
 
-/** Of a package that is kept: other forms of the same code, and extensions that we load none of. */
+/** Files dropped from those dependencies: other builds of the same code, and unused extensions. */
 const leftOut = /\.(?:map|cjs|cts|tar\.gz)$/;
 
-/** All that a package is made from, but for the packages of npm, which the lock file pins. */
+/** The inputs of a package, except its npm dependencies, which the lock file pins. */
 const madeFrom = [
   "package-lock.json",
   "tsconfig.json",
@@ -47,8 +47,8 @@ const madeFrom = [
 ];
 
 /**
- * The package of a program, to be installed with npm anywhere, also without a network: what it needs
- * lies inside. It is made once and kept, since the same sources give the same bytes.
+ * Returns a program's npm package, which installs without a network. It is cached, since the same sources
+ * give the same bytes.
  */
 export async function programPackage(program: Program): Promise<ProgramPackage> {
   const { version } = await manifestOf(program);
@@ -116,7 +116,7 @@ async function manifestOf(program: Program): Promise<z.output<typeof manifestSch
   return manifestSchema.parse(JSON.parse(text));
 }
 
-/** What `import` finds in the package: its modules, each with its types. */
+/** Returns the package's `exports` field. */
 function exportsOf(program: Program): object {
   const modules = Object.keys(librariesOf(program)).map((name) => [
     name === "index" ? "." : `./${name}`,
@@ -125,7 +125,7 @@ function exportsOf(program: Program): object {
   return { ...Object.fromEntries(modules), "./package.json": "./package.json" };
 }
 
-/** The types of each module in one file, which needs no other. */
+/** Returns one self-contained declaration file for each module. */
 function typesOf(program: Program): readonly (readonly [string, Buffer])[] {
   const modules = Object.entries(librariesOf(program));
   const output = { noBanner: true };

@@ -2,9 +2,10 @@ import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, realpathSync } from "node:fs";
 import { mkdir, open, rename } from "node:fs/promises";
-import { dirname, join } from "node:path";
+import { basename, dirname, join } from "node:path";
 import { promisify } from "node:util";
-import { build, type Plugin } from "esbuild";
+import { writeWhole } from "@receipts/disk/write.ts";
+import { type BuildOptions, build, type Plugin } from "esbuild";
 import { inRoot, root } from "../paths.ts";
 
 /** The programs that a manifest row may name, each with what it must find at run time. */
@@ -16,16 +17,16 @@ const entryPoints = {
 
 export type Program = keyof typeof entryPoints;
 
-/** Tells whether a name is that of a program of ours. */
+/** Returns whether the name is one of our programs. */
 export function isProgram(name: string): name is Program {
   return Object.hasOwn(entryPoints, name);
 }
 
-/** A bundle says so to an older one. */
+/** Bundles refuse to start on an older Node. */
 const oldestNode = 20;
 
 /**
- * What a program's package offers to other programs, by the name of the module: `index` is the `index.ts`
+ * Returns the modules that a program's package exports, by name: `index` is the `index.ts`
  * beside the program, where there is one.
  */
 export function librariesOf(program: Program): Readonly<Record<string, string>> {
@@ -39,24 +40,39 @@ export function librariesOf(program: Program): Readonly<Record<string, string>> 
 /** PGlite finds its WebAssembly beside its own files, so it stays a package. */
 const external = ["@electric-sql/pglite", "@electric-sql/pglite/*"];
 
-/** Where programs are put, with all that they read of their own. */
+const shared = {
+  absWorkingDir: root,
+  metafile: true,
+  bundle: true,
+  platform: "node",
+  target: `node${oldestNode}`,
+  inject: [inRoot("scripts", "programs", "since-node-20.ts")],
+  external,
+  logLevel: "warning",
+} satisfies BuildOptions;
+
+/** The folder of the bundles that runs start, and of their data files. */
 export const bundles = inRoot("build", "programs");
 
-/** Folders outside the run's own that a program may read: its bundle, and packages left out of it. */
+/** Returns the folders that a program may read besides the run's: its bundle and external packages. */
 export function programReads(): readonly string[] {
   const folders = [bundles, inRoot("node_modules", "@electric-sql")];
   // Packages may be links: they are looked up by one path and read by another.
   return folders.flatMap((folder) => (existsSync(folder) ? [folder, realpathSync(folder)] : []));
 }
 
-/** The language's own packages are put in with their interfaces, so that no run compiles them first. */
+/** Embeds the interfaces of the Bosatsu library, so that no run has to compile it. */
 const libraryInterfaces: Plugin = {
   name: "library-interfaces",
   setup: ({ onLoad }) => {
     onLoad({ filter: /solver[\\/]bosatsu[\\/]library[\\/]interfaces\.ts$/ }, async () => {
       const args = [inRoot("solver", "print-interfaces.ts")];
       const { stdout } = await promisify(execFile)(process.execPath, args, { maxBuffer: 2 ** 26 });
-      return { contents: `export const libraryInterfaces = ${stdout};`, loader: "js" };
+      // Getters keep the texts that a command never reads out of its cached bytecode.
+      const getters = Object.entries(JSON.parse(stdout)).map(
+        ([name, text]) => `get ${JSON.stringify(name)}() { return ${JSON.stringify(text)}; }`,
+      );
+      return { contents: `export const libraryInterfaces = {${getters.join()}};`, loader: "js" };
     });
   },
 };
@@ -100,35 +116,75 @@ export async function bundleProgram(
 ): Promise<readonly string[]> {
   await mkdir(folder, { recursive: true });
   const made = program === "evenly" ? writeEmptyCluster(folder) : undefined;
+  // Runs only start commands, so their folder needs no libraries.
+  const libraries = folder === bundles ? {} : librariesOf(program);
+  const script = program === "yichus" ? await bundleScript(folder, sourcemap) : undefined;
   const { metafile } = await build({
-    absWorkingDir: root,
-    metafile: true,
-    entryPoints: { [program]: entryPoints[program], ...librariesOf(program) },
+    ...shared,
+    entryPoints: { [program]: entryPoints[program], ...libraries },
     sourcemap,
     outdir: folder,
     outExtension: { ".js": ".mjs" },
     chunkNames: `${program}-[hash]`,
-    bundle: true,
     splitting: true,
-    platform: "node",
     format: "esm",
-    target: `node${oldestNode}`,
-    inject: [inRoot("scripts", "programs", "since-node-20.ts")],
-    external,
-    plugins: [libraryInterfaces, emptyCluster],
+    plugins: [libraryInterfaces, emptyCluster, ...(script ? [script.launcher] : [])],
     define: { BUNDLED_FOR: String(oldestNode) },
     // Packages written as CommonJS ask for node:* through require.
     banner: {
       js: "import { createRequire as requireFrom } from 'node:module'; const require = requireFrom(import.meta.url);",
     },
-    logLevel: "warning",
   });
   await made;
-  return Object.keys(metafile.inputs).sort();
+  return Object.keys({ ...metafile.inputs, ...script?.inputs }).sort();
 }
 
 /**
- * In a process of its own, beside the bundler. The file appears whole or not at all, since another
+ * Bundles the commands of `yichus` as one CommonJS script, whose bytecode `run-script.ts` can cache. Returns its
+ * inputs, and a plugin that makes the entry point start that script.
+ */
+async function bundleScript(folder: string, sourcemap: boolean) {
+  const { metafile, outputFiles } = await build({
+    ...shared,
+    write: false,
+    entryPoints: ["solver/main.ts"],
+    sourcemap,
+    outdir: folder,
+    outExtension: { ".js": ".cjs" },
+    entryNames: "yichus-[hash]",
+    format: "cjs",
+    minifyWhitespace: true,
+    supported: { "dynamic-import": false },
+    plugins: [libraryInterfaces],
+    define: { "import.meta.filename": "__filename" },
+  });
+  for (const { path, text } of outputFiles) {
+    // Another build may be running the script.
+    const why = writeWhole(path, [asAscii(text)]);
+    if (why !== undefined) throw new Error(`${path}: cannot be written: ${why}`);
+  }
+  const name = basename(Object.keys(metafile.outputs).find((it) => it.endsWith(".cjs")) ?? "");
+  const launcher: Plugin = {
+    name: "launcher",
+    setup: ({ onLoad }) => {
+      onLoad({ filter: /solver[\\/]main\.ts$/ }, () => ({
+        contents: `import { runScript } from "../scripts/programs/run-script.ts"; runScript("./${name}");`,
+      }));
+    },
+  };
+  return { inputs: metafile.inputs, launcher };
+}
+
+/** Escapes what esbuild leaves in regular expressions. ASCII loads without decoding, in half the memory. */
+function asAscii(text: string): string {
+  return text.replace(
+    /[\x80-\uffff]/g,
+    (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`,
+  );
+}
+
+/**
+ * Makes the cluster in a child process. The file appears whole or not at all, since another
  * build may be reading it. Throws when it could not be made.
  */
 async function writeEmptyCluster(folder: string): Promise<void> {

@@ -6,12 +6,14 @@ import type { Provided } from "receipts/runs/starting/provided.ts";
 import { inRoot } from "../paths.ts";
 import { openRequirements } from "../servers/requirements.ts";
 import { bundleProgram, bundles, isProgram, programReads } from "./bundle.ts";
+import { prepareBytecode } from "./prepare-bytecode.ts";
 
 /** What this repository gives to its runs: its programs, bundled, and servers of PostgreSQL. */
 export const provided: Provided = {
   async programs(names) {
     const made = [...names].filter(isProgram).map(async (name) => {
       const inputs = await bundleProgram(name, bundles);
+      if (name === "yichus") await prepareBytecode(bundles);
       const program = asProgram(path.join(bundles, `${name}.mjs`));
       return [name, { program, identity: await digestOf(inputs) }] as const;
     });

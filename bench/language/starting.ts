@@ -1,0 +1,75 @@
+import { execFileSync } from "node:child_process";
+import { inRoot } from "../../scripts/paths.ts";
+import { bundlePrograms } from "../../scripts/programs/bundle.ts";
+import type { Found, Part, Sample } from "../harness/part.ts";
+
+const besideNode = {
+  unit: "ms",
+  better: "less",
+  reference: { en: "`node -e 0`", ja: "`node -e 0`" },
+} as const;
+
+/** Measures the bundled command, as its package ships it, on the sample. */
+export const startingPart: Part = {
+  name: "starting",
+  figures: [
+    {
+      id: "language/cold-start",
+      title: {
+        en: "`yichus admit` of the sample, processor time",
+        ja: "サンプルの `yichus admit`（CPU 時間）",
+      },
+      ...besideNode,
+      target: { of: "ratio", limit: 3 },
+    },
+  ],
+  async measure(rounds): Promise<Found> {
+    const bundle = (await bundlePrograms(["yichus"])).get("yichus");
+    if (bundle === undefined) throw new Error("there is no bundle of yichus");
+    const files = ["ledger.bosatsu", "ledger.spec.bosatsu", "ledger_handlers.bosatsu"];
+    const command = [process.execPath, bundle, "admit", ...files, "--batch", "batch-sample.json"];
+    const demo = inRoot("content", "demos", "admission");
+    return { figures: { "language/cold-start": samplesOf(command, demo, rounds * 4) } };
+  },
+};
+
+/** Measures a command as it is typed in a checkout, including the time that npm takes to find it. */
+export const checkoutPart: Part = {
+  name: "checkout",
+  figures: [
+    {
+      id: "language/checkout-start",
+      title: {
+        en: "`npx yichus --help` in a checkout, processor time with npm's",
+        ja: "チェックアウトでの `npx yichus --help`（npm を含む CPU 時間）",
+      },
+      ...besideNode,
+      target: { of: "ratio", limit: 8 },
+    },
+  ],
+  measure: (rounds) => ({
+    figures: {
+      "language/checkout-start": samplesOf(["npx", "yichus", "--help"], inRoot(), rounds),
+    },
+  }),
+};
+
+/** Runs a command in turns with an idle Node, after one run that fills the compile cache. */
+function samplesOf(command: readonly string[], cwd: string, rounds: number): readonly Sample[] {
+  processorTime(command, cwd);
+  return Array.from({ length: rounds }, () => ({
+    value: processorTime(command, cwd),
+    reference: processorTime([process.execPath, "-e", "0"], cwd),
+  }));
+}
+
+/** Returns the user and system milliseconds of a command and its children, which Node cannot measure itself. */
+function processorTime(command: readonly string[], cwd: string): number {
+  const script = 'TIMEFORMAT="%3U %3S"; { time "$@" >/dev/null 2>&3; } 3>&2 2>&1';
+  const printed = execFileSync("bash", ["-c", script, "bash", ...command], {
+    cwd,
+    encoding: "utf8",
+  });
+  // Seconds with three decimals are milliseconds without the separator, in any locale.
+  return printed.split(" ").reduce((sum, time) => sum + Number(time.replace(/\D/g, "")), 0);
+}

@@ -1,0 +1,39 @@
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { globSync, mkdtempSync, renameSync, rmSync } from "node:fs";
+import { basename, join } from "node:path";
+import { forShortRuns } from "receipts/runs/starting/node.ts";
+import { inRoot } from "../paths.ts";
+
+const sample = [
+  "ledger.bosatsu",
+  "ledger.spec.bosatsu",
+  "ledger_handlers.bosatsu",
+  "--batch",
+  "batch-sample.json",
+];
+
+/**
+ * Admits the sample with the bundle of `yichus` in `folder`, and leaves the bytecode beside it for sandboxed runs,
+ * which cannot use Node's compile cache. If the sample fails, runs only start more slowly.
+ */
+export async function prepareBytecode(folder: string): Promise<void> {
+  const cache = mkdtempSync(join(folder, "cache-"));
+  try {
+    const args = sample.map((it) =>
+      it.startsWith("--") ? it : inRoot("content", "demos", "admission", it),
+    );
+    // V8 accepts bytecode only under the flags that produced it.
+    const child = spawn(
+      process.execPath,
+      [...forShortRuns, join(folder, "yichus.mjs"), "admit", ...args],
+      { env: { NODE_COMPILE_CACHE: cache }, stdio: "ignore" },
+    );
+    await once(child, "close");
+    for (const file of globSync("*/*.cjs.admit", { cwd: cache })) {
+      renameSync(join(cache, file), join(folder, `${basename(file, ".admit")}.bytecode`));
+    }
+  } finally {
+    rmSync(cache, { recursive: true });
+  }
+}
