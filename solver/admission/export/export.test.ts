@@ -130,7 +130,7 @@ test.for([
   [
     "a drift",
     edited(escrow, "ledger_handlers.bosatsu", ".add(amount))", ")"),
-    "other than declared",
+    "depart from the specification",
   ],
   ["no verdict", edited(escrow, batchName, '"source": "B"', '"source": "Z"'), "t3 is inconclusive"],
   [
