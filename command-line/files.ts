@@ -4,11 +4,11 @@ import type { Files, FolderEntry } from "./world.ts";
 /** The files that a command line names, as typed. */
 export type FileUse = {
   readonly reads: readonly string[];
-  /** With those that are read and written anew. */
+  /** Includes files that the command reads and then overwrites. */
   readonly writes: readonly string[];
 };
 
-/** Says which files a command is going to read and write. */
+/** Returns the files that a command will read and write. */
 export function fileUseOf<More extends object>(
   { operands, flags }: Pick<Command<More>, "operands" | "flags">,
   given: GivenValues,
@@ -31,13 +31,13 @@ function isOnlyRead({ reads, writes }: Operand | Flag): boolean {
 
 function readAt(path: string, { ending }: Operand | Flag, files: Files): readonly string[] {
   if (files.kind(path) !== "folder") return [path];
-  // A folder in the place of a file is for the command to complain of.
+  // The command itself reports a folder that was given in place of a file.
   return ending === undefined ? [] : filesUnder(path, ending, files);
 }
 
 /**
- * Lists the files of a folder that end so, at any depth and in code-unit order. `node_modules` and what
- * begins with a dot are left out.
+ * Lists the files below a folder whose names end in `ending`, in code-unit order. Skips `node_modules`
+ * and names that begin with a dot.
  */
 export function filesUnder(folder: string, ending: string, files: Files): readonly string[] {
   const within = folder.replace(/(?<=.)\/+$/, "");
@@ -56,7 +56,7 @@ function byName(left: FolderEntry, right: FolderEntry): number {
   return left.name < right.name ? -1 : 1;
 }
 
-/** The same place by one text: without `.`, doubled slashes, and `..` after a folder. */
+/** Returns a path without `.`, doubled slashes, and `..` after a folder. */
 export function normalized(path: string): string {
   const parts: string[] = [];
   for (const part of path.split("/")) {

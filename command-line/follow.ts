@@ -3,14 +3,14 @@ import { readArguments } from "./read-arguments.ts";
 import type { Program } from "./table.ts";
 import { CannotRun, type World } from "./world.ts";
 
-/** What surrounds a command, before it is known which files it will write. */
+/** A command's environment. It gets its `write` from `claim`, once its outputs are known. */
 export type Surroundings<More extends object> = {
   readonly world: Omit<World, "write"> & More;
   /** Throws `CannotRun` where an output would overwrite an input or another output. */
   readonly claim: (use: FileUse) => World["write"];
 };
 
-/** Does what a command line says, and gives the exit status. Throws on a fault of the program's own. */
+/** Parses a command line, runs its command and returns the exit status. Throws on an internal error. */
 export async function follow<More extends object>(
   program: Program<More>,
   words: readonly string[],
@@ -36,7 +36,7 @@ export async function follow<More extends object>(
   }
 }
 
-/** The files that were really asked for, their texts in pieces. */
+/** Returns the outputs for which the user gave a path, each with its text in pieces. */
 export function filesOf(
   outputs: Parameters<World["write"]>[0],
 ): readonly { readonly path: string; readonly pieces: Iterable<string> }[] {
@@ -45,7 +45,7 @@ export function filesOf(
   );
 }
 
-/** The sentence about a file that cannot be written. */
+/** Returns the message for a file that cannot be written. */
 export function unwritable({ path, why }: { readonly path: string; readonly why: string }): string {
   return `${path}: cannot be written: ${why}.`;
 }

@@ -1,10 +1,10 @@
 import { normalized } from "./files.ts";
 import type { Files, FolderEntry } from "./world.ts";
 
-/** A file of the folder that a command is run in, under the name that the command writes. */
+/** A file in memory, named by its path from the command's folder. */
 export type NamedText = { readonly name: string; readonly text: string };
 
-/** Files that were handed over, as a disk: a path is found however it is written. */
+/** Returns an in-memory file system that holds these files. Paths are normalized before lookup. */
 export function handedFiles(files: readonly NamedText[]): Files {
   const texts = new Map(files.map(({ name, text }) => [normalized(name), text]));
   const read: Files["read"] = (path) => {

@@ -3,7 +3,7 @@ import { flagText, operandsText, ownFlags } from "./words.ts";
 
 const widthMax = 80;
 
-/** Explains the last command of a path that begins with the program, for a terminal. */
+/** Returns the `--help` text of a command. `path` leads from the program to that command. */
 export function helpOf<More extends object>(path: readonly Command<More>[]): string {
   const command = path.at(-1);
   if (command === undefined) return "";
@@ -39,7 +39,7 @@ export function helpOf<More extends object>(path: readonly Command<More>[]): str
   return `${texts.join("\n\n")}\n`;
 }
 
-/** What a flag is for, with the values that it takes. */
+/** Returns a flag's description with its choices and its default. */
 export function flagAbout({ about, choices, otherwise, isRequired, many }: Flag): string {
   const more = [
     ...(choices === undefined ? [] : [choices.join(" or ")]),

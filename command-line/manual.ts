@@ -40,7 +40,7 @@ function item(name: string, about: string): readonly string[] {
   return [".TP", `.B ${escaped(name)}`, escaped(about)];
 }
 
-/** Notes are laid out for a terminal already. */
+/** Keeps the line breaks of notes, which are already laid out for a terminal. */
 function asWritten(notes: string): readonly string[] {
   return [".nf", ...notes.trim().split("\n").map(escaped), ".fi"];
 }

@@ -1,4 +1,4 @@
-/** Of some names the one that a misspelt word was probably meant to be. */
+/** Returns the name that a misspelt word was probably meant to be, if one is close enough. */
 export function nearest(word: string, names: readonly string[]): string | undefined {
   const [closest] = names
     .map((name) => ({ name, changes: changesBetween(word, name) }))
@@ -7,7 +7,7 @@ export function nearest(word: string, names: readonly string[]): string | undefi
   return closest?.name;
 }
 
-/** How many letters have to be put in, left out or changed (Levenshtein). */
+/** Returns the Levenshtein distance of two words. */
 function changesBetween(one: string, other: string): number {
   let above = Array.from({ length: other.length + 1 }, (_, at) => at);
   for (const [row, letter] of [...one].entries()) {

@@ -9,7 +9,7 @@ export type Asked<More extends object> =
   | { readonly asks: "run"; readonly command: Command<More>; readonly given: GivenValues }
   /** Help and the like, for standard output. */
   | { readonly asks: "text"; readonly text: string }
-  /** It cannot be followed: `why` is for standard error. */
+  /** A usage error: `why` goes to standard error. */
   | { readonly asks: "nothing"; readonly why: string };
 
 /**
@@ -39,14 +39,14 @@ export function readArguments<More extends object>(
   return { asks: "run", command, given: givenTo(command, read) };
 }
 
-/** What was read so far. */
+/** The state of the argument parser. */
 type Read<More extends object> = {
   readonly program: Program<More>;
   /** From the program to the command. */
   readonly path: Command<More>[];
   readonly rest: string[];
   readonly operands: string[];
-  /** By the names of their flags in the table. */
+  /** The values given so far, by flag name. */
   readonly values: Map<string, string[]>;
   /** Whether `--` was read. */
   isLiteral: boolean;
@@ -60,7 +60,7 @@ function takeWord<More extends object>(read: Read<More>): Asked<More> | undefine
   return undefined;
 }
 
-/** A hyphen alone stands for a file, and a negative number for itself. */
+/** Tells whether a word is a flag. A lone hyphen and a negative number are operands. */
 function isFlag(word: string): boolean {
   return word.length > 1 && word.startsWith("-") && !/^-(\d+|\d*\.\d+)(e[+-]?\d+)?$/.test(word);
 }
@@ -106,7 +106,7 @@ function takeFlag<More extends object>(word: string, read: Read<More>): Asked<Mo
   return fault === undefined ? undefined : refuse(read, fault);
 }
 
-/** `attached` is what stood after an equals sign. The answer is what is wrong, if anything. */
+/** Consumes a flag's values, and returns a usage error if any. `attached` is the text after `=`. */
 function takeValues<More extends object>(
   [name, flag]: readonly [string, Flag],
   attached: string | undefined,
@@ -135,7 +135,7 @@ function isOwn(name: keyof typeof ownFlags, word: string): boolean {
   return ownFlags[name].names.some((it) => it === word);
 }
 
-/** What is missing, too much or none of the values that a flag takes. */
+/** Returns the first usage error: a missing or surplus argument, or a value that its flag refuses. */
 function faultOf<More extends object>(
   { flags, operands: described }: Command<More>,
   { operands, values }: Read<More>,

@@ -8,20 +8,20 @@ import type { Program } from "./table.ts";
 import { CannotRun, type Files, type Streams, type World } from "./world.ts";
 
 /**
- * Does what the command line of this process says, and sets its exit status: that of the command; 2 when it
- * could not run; 3 for a fault of the program's own.
+ * Runs this process's command line and sets the exit status: the command's own, 2 when it could not
+ * run, or 3 after an internal error.
  */
 export async function runInShell<More extends object>(
   program: Program<More>,
   more: More,
 ): Promise<void> {
-  // Whoever reads only the first lines has closed the pipe: no fault, and the work goes on.
+  // A reader such as `head` may close the pipe early. That is no error, and the command goes on.
   process.stdout.on("error", (error: NodeJS.ErrnoException) => {
     if (error.code === "EPIPE") return;
     process.stderr.write(`${program.name}: standard output cannot be written: ${error.code}.\n`);
     process.exit(2);
   });
-  // A limit on the size of files is told by a signal that would end the process; so the write fails instead.
+  // Exceeding the file size limit raises a fatal signal. With a handler, only the write fails.
   process.on("SIGXFSZ", () => undefined);
   const terminal = thisTerminal();
   try {
@@ -37,7 +37,7 @@ export async function runInShell<More extends object>(
   terminal.progress("");
 }
 
-/** Progress is one line that overwrites itself, and is gone before anything else is said. */
+/** Returns this process's output functions. Progress is one line, erased before any other output. */
 function thisTerminal(): Pick<World, "out" | "error" | "progress" | "watched"> {
   const { stdout, stderr } = process;
   let shown = "";
@@ -80,7 +80,7 @@ const thisDisk: Files = {
     try {
       return statSync(path).isDirectory() ? "folder" : "file";
     } catch {
-      // Whatever keeps us from it, such as a file in the place of a folder.
+      // An unreachable path counts as missing, such as one that leads through a file.
       return undefined;
     }
   },

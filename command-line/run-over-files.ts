@@ -11,7 +11,7 @@ export type CommandRequest = {
   readonly files: readonly NamedText[];
 };
 
-/** What a process would have left behind. */
+/** The exit status and the output of a command. */
 export type Finished = {
   readonly exitCode: number;
   readonly stdout: string;
@@ -20,10 +20,7 @@ export type Finished = {
   readonly files: readonly NamedText[];
 };
 
-/**
- * Runs a command as a shell does, over files that were handed over: for a page, which has no disk, and for
- * tests. Throws on a fault of the program's own.
- */
+/** Runs a command over files in memory, for pages and tests. Throws on an internal error. */
 export async function runOverFiles<More extends object>(
   program: Program<More>,
   { args, files }: CommandRequest,
@@ -61,7 +58,7 @@ export async function runOverFiles<More extends object>(
   };
 }
 
-/** The same as a shell refuses; here every file has one path. */
+/** Throws `CannotRun` when an output would overwrite an input or another output. */
 function refuseClashes({ reads, writes }: FileUse): void {
   const taken = new Set(reads.map(normalized));
   for (const path of writes) {

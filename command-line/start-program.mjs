@@ -1,5 +1,5 @@
 /* global BUNDLED_FOR */
-// The oldest Node that anybody has reads this file, since it is what says that one is too old.
+// This file reports that Node is too old, so it must use only syntax that old versions can parse.
 
 /**
  * Loads a program, or says which Node it needs, with exit status 2. Sources take one that reads TypeScript; a

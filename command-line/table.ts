@@ -1,8 +1,8 @@
 import type { World } from "./world.ts";
 
 /**
- * A program as its users see it. Whoever reads arguments, explains them or documents them reads this
- * table. `More` is what its commands need of the world besides files and a terminal.
+ * The table of a program's commands, from which argument parsing, help and the manual are derived.
+ * `More` is what the commands need besides files and a terminal.
  */
 export type Program<More extends object = object> = {
   readonly name: string;
@@ -22,12 +22,12 @@ export type Command<More extends object = object> = {
   readonly flags: Flags;
   /** Commands below this one, such as `parked list` below `parked`. */
   readonly commands: readonly Command<More>[];
-  /** Does the work and gives the exit status. A mere group of commands has none. */
+  /** Runs the command and returns the exit status. A group of commands has no `run`. */
   readonly run?: Run<More>["run"];
 };
 
-// As a method, since a method may take values of a narrower type than its declaration says: `command`
-// below has checked that they are those of its operands and flags.
+// Declared as a method, because TypeScript lets a method take a narrower parameter type. `command`
+// below checks that this type matches the operands and flags.
 type Run<More> = {
   run(given: GivenValues, world: World & More): number | Promise<number>;
 };
@@ -35,7 +35,7 @@ type Run<More> = {
 export type GivenValues = Readonly<Record<string, GivenValue>>;
 type GivenValue = string | number | boolean | undefined | readonly (string | number)[];
 
-/** What stands without a flag, in its order. */
+/** Positional arguments, in order. */
 export type Operands = Readonly<Record<string, Operand>>;
 
 /** By name: `searchBound` is `--search-bound`. */
@@ -43,21 +43,21 @@ export type Flags = Readonly<Record<string, Flag>>;
 
 export type Operand = FileRole & {
   readonly about: string;
-  /** What help calls it; its name in the table unless said. */
+  /** The placeholder in help. Defaults to the operand's name. */
   readonly takes?: string;
   readonly isOptional?: boolean;
-  /** The last operand may stand for all that is left, and at least one. */
+  /** The last operand may take all remaining words. */
   readonly isMany?: boolean;
 };
 
 export type Flag = FileRole & {
   readonly about: string;
-  /** What help calls its value. A flag without one is either there or not. */
+  /** The placeholder for its value in help. A flag without one is a switch. */
   readonly takes?: string;
   readonly choices?: readonly string[];
   /** The value is a whole number between these two. */
   readonly whole?: readonly [least: number, most: number];
-  /** The value where the flag is not given. */
+  /** The default value. */
   readonly otherwise?: string | number;
   readonly isRequired?: boolean;
   /** It may have several values: `--args one two`, or `--tamper one --tamper two`. */
@@ -67,12 +67,12 @@ export type Flag = FileRole & {
 /** What a command does to the file or folder that a value names. */
 type FileRole = {
   readonly reads?: boolean;
-  /** Of a folder the files that end so are read, at any depth. */
+  /** If the value names a folder, the command reads all files below it with this ending. */
   readonly ending?: string;
   readonly writes?: boolean;
 };
 
-/** What a command is given, by the names in its table. */
+/** The parsed arguments of a command, typed by its table. */
 export type Given<O extends Operands, F extends Flags> = {
   readonly [Name in keyof O]: OperandValue<O[Name]>;
 } & { readonly [Name in keyof F]: FlagValue<F[Name]> };

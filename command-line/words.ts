@@ -2,18 +2,18 @@ import type { Command, Flag, Operands, Program } from "./table.ts";
 
 // How the names of a table are written on a command line.
 
-/** `searchBound` as `--search-bound`. */
+/** Turns `searchBound` into `--search-bound`. */
 export function flagName(name: string): string {
   return `--${name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
 }
 
-/** `--batch <file>`. */
+/** Returns a flag as help shows it: `--batch <file>`. */
 export function flagText(name: string, { takes, many }: Flag): string {
   if (takes === undefined) return flagName(name);
   return `${flagName(name)} <${takes}${many === "in a row" ? "..." : ""}>`;
 }
 
-/** `<value> <path...>`. */
+/** Returns operands as help shows them: `<value> <path...>`. */
 export function operandsText(operands: Operands): string {
   return Object.entries(operands)
     .map(([name, { takes = name, isMany, isOptional }]) => {
@@ -23,13 +23,13 @@ export function operandsText(operands: Operands): string {
     .join(" ");
 }
 
-/** The program itself as the group of its commands. */
+/** Returns the program itself as the group of its commands. */
 export function topOf<More extends object>(program: Program<More>): Command<More> {
   const { name, about, notes, commands } = program;
   return { name, about, notes, commands, operands: {}, flags: {} };
 }
 
-/** The flags that each program has by itself; the first of a pair is the short one. */
+/** The flags that every program has. */
 export const ownFlags = {
   help: { names: ["-h", "--help"], about: "say what this command does and takes" },
   version: { names: ["-V", "--version"], about: "print the version" },

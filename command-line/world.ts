@@ -1,4 +1,4 @@
-/** All that a command may do to what is around it. A shell and a page each have their own. */
+/** The input and output available to a command. A shell and a page each implement it. */
 export type World = {
   readonly files: Files;
   readonly out: (text: string) => void;
@@ -6,14 +6,11 @@ export type World = {
   /** Shows what is being done now, in a few words; each text takes the place of the one before. */
   readonly progress: (text: string) => void;
   /**
-   * Milliseconds since some moment, where somebody watches standard output come: a command may then say more,
-   * and how long things took. Elsewhere there is none, and the output keeps its bytes.
+   * A clock in milliseconds, present only when a person watches standard output. A command may then
+   * print more, including timings. Without it, output is reproducible.
    */
   readonly watched?: () => number;
-  /**
-   * Writes files that belong together, all of them or none. One that was not asked for has no path, and is
-   * left out. Throws `CannotRun` when they cannot be written.
-   */
+  /** Writes all of the files or none, and skips those without a path. Throws `CannotRun` on failure. */
   readonly write: (files: readonly Output[]) => void;
   /** The standard streams as octets, for a command that runs programs of its user. */
   readonly streams: Streams;
@@ -27,18 +24,18 @@ export type Output = {
 
 export type Streams = {
   readonly write: (stream: "stdout" | "stderr", octets: Uint8Array) => void;
-  /** Up to so many octets; none at the end. */
+  /** Reads up to `max` octets, and returns none at the end of input. */
   readonly read: (max: number) => Uint8Array;
 };
 
 /** The files of a disk, or those that were handed to a page. */
 export type Files = {
-  /** What is at a path; `undefined` when nothing is. */
+  /** Returns what is at a path; `undefined` when nothing is. */
   readonly kind: (path: string) => "file" | "folder" | undefined;
-  /** What a folder holds, in any order. */
+  /** Lists a folder, in any order. */
   readonly list: (folder: string) => readonly FolderEntry[];
   readonly read: (path: string) => FileText;
-  /** For a text that may be in any encoding. */
+  /** Reads a file without decoding it. */
   readonly octets: (path: string) => FileOctets;
 };
 

@@ -6,7 +6,7 @@ import { type NewFile, type WriteFault, writeTogether } from "./write.ts";
 
 /** The files that a command reads and those that it is going to write. */
 export type FileUse = {
-  /** Of a folder, everything in it is read. A file that is read and written anew is named in `writes` alone. */
+  /** A folder stands for all files in it. A file that is also overwritten belongs only in `writes`. */
   readonly reads: readonly string[];
   readonly writes: readonly string[];
 };
@@ -15,7 +15,7 @@ export type FileUse = {
 export type Outputs =
   | {
       readonly ok: true;
-      /** Writes some of the files, all or none. The answer is undefined, or which cannot be written and why. */
+      /** Writes all of these files or none. Returns the failure, if any. */
       readonly write: (files: readonly NewFile[]) => WriteFault | undefined;
     }
   | { readonly ok: false; readonly fault: WriteFault };
@@ -53,7 +53,7 @@ function faultOf({ reads, writes }: FileUse): WriteFault | undefined {
   return undefined;
 }
 
-/** A folder stands for everything in it. */
+/** Tells whether `place` is the input `path`, or lies inside that folder. */
 function isRead(path: string, place: Target): boolean {
   const stat = statOf(path);
   if (stat?.isDirectory() === true) {
@@ -63,7 +63,9 @@ function isRead(path: string, place: Target): boolean {
   return place.holds === "file" && isSameFile(stat, place.stat);
 }
 
-/** A folder that the command is going to make has a place already. */
+/**
+ * Tells whether `place` is an input that does not exist yet, such as a folder the command will create.
+ */
 function isToBeThere(path: string, place: Target): boolean {
   try {
     return isSameTarget(targetOf(path), place);

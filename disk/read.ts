@@ -1,7 +1,7 @@
 import { closeSync, fstatSync, openSync, readFileSync, readSync } from "node:fs";
 import { whyNot } from "./why.ts";
 
-/** Of one file, in bytes: its text has to fit into one string. */
+/** The largest file that is read: its text has to fit into one string. */
 export const fileBytesMax = 2 ** 28;
 
 /** `why` continues "cannot be read: ". */
@@ -13,7 +13,7 @@ export type FileOctets =
   | { readonly ok: true; readonly octets: Uint8Array }
   | { readonly ok: false; readonly why: string };
 
-/** The octets of a file or a device, for who knows its encoding. */
+/** Reads a file or a device without decoding it. */
 export function readOctets(path: string): FileOctets {
   try {
     const octets = readAtMost(path);
@@ -25,8 +25,8 @@ export function readOctets(path: string): FileOctets {
 }
 
 /**
- * The text of a file or a device. A byte order mark stays in it, so that digests are those of the file,
- * and nothing is put in the place of bytes that are no UTF-8.
+ * Reads a file or a device as UTF-8, and refuses invalid bytes. Keeps a byte order mark, so that the
+ * text has the file's digest.
  */
 export function readUtf8(path: string): FileText {
   const read = readOctets(path);
@@ -44,7 +44,7 @@ function decoded(octets: Uint8Array): string | undefined {
   }
 }
 
-/** Undefined when there is more; a device has no size and may have no end. */
+/** Reads to the end, or returns undefined beyond `fileBytesMax`: a device may never end. */
 function readAtMost(path: string): Uint8Array | undefined {
   const file = openSync(path, "r");
   try {

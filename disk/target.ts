@@ -21,7 +21,7 @@ export type Target =
 
 const linksMax = 40;
 
-/** Finds the place that a file is written to. Throws what the system has against it. */
+/** Resolves the place that writing to `path` would write to. Throws the system's error. */
 export function targetOf(path: string, links = 0): Target {
   const stat = statOf(path);
   if (stat?.isDirectory() === true) throw refusal("EISDIR");
@@ -41,7 +41,7 @@ export function targetOf(path: string, links = 0): Target {
   return { holds: "nothing", path: here, folder };
 }
 
-/** Says whether two places are one, by whatever links and spellings they were found. */
+/** Tells whether two targets are the same file, whatever links and spellings led to them. */
 export function isSameTarget(one: Target, other: Target): boolean {
   if (one.holds === "file" && other.holds === "file") return isSameFile(one.stat, other.stat);
   if (one.holds !== "nothing" || other.holds !== "nothing") return false;
@@ -55,23 +55,23 @@ export function isSameFile(one: BigIntStats, other: BigIntStats): boolean {
   return one.dev === other.dev && one.ino === other.ino;
 }
 
-/** What is at a path, if anything; links are followed. */
+/** Returns the status of a path after following links, or undefined if nothing is there. */
 export function statOf(path: PathLike): BigIntStats | undefined {
   try {
     return statSync(path, { bigint: true, throwIfNoEntry: false });
   } catch (error) {
-    // A link that leads to itself is told where it is followed.
+    // `targetOf` reports a loop of links when it follows them.
     if (error instanceof Error && "code" in error && error.code === "ELOOP") return undefined;
     throw error;
   }
 }
 
-/** Two names that no disk tells apart unless it keeps letter case and accents as they are written. */
+/** Returns a name as a file system compares it that ignores case and Unicode normalization. */
 function folded(name: string): string {
   return name.normalize("NFD").toUpperCase();
 }
 
-/** Asks the disk itself, since each of its folders may have its own rule. */
+/** Tells whether a folder treats two names as one. Tries it out, since each folder may differ. */
 function isOneSpelling(folder: string, name: string, otherName: string): boolean {
   const trial = mkdtempSync(join(folder, ".unfinished-"));
   try {

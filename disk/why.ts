@@ -11,10 +11,7 @@ const reasons: ReadonlyMap<unknown, string> = new Map([
   ["ENAMETOOLONG", "the name is too long"],
 ]);
 
-/**
- * What the system has against something at a path, as words that continue "cannot be read: ". Anything
- * that is no refusal of the system is thrown again.
- */
+/** Returns words for a file system error, to follow "cannot be read: ". Rethrows any other error. */
 export function whyNot(error: unknown): string {
   if (!(error instanceof Error) || !("code" in error)) throw error;
   return reasons.get(error.code) ?? String(error.code);

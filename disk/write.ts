@@ -18,18 +18,15 @@ export type NewFile = { readonly path: string; readonly pieces: Iterable<string>
 /** A file that cannot be written; `why` continues "cannot be written: ". */
 export type WriteFault = { readonly path: string; readonly why: string };
 
-/**
- * Writes a file whole or not at all, as `writeTogether` does. The answer is undefined, or why not, in words
- * that continue "cannot be written: ".
- */
+/** Writes one file atomically. On failure, returns words that follow "cannot be written: ". */
 export function writeWhole(path: string, pieces: Iterable<string>): string | undefined {
   return writeTogether([{ path, pieces }])?.why;
 }
 
 /**
- * Writes files that belong together: all of them, or none. Each is written beside its place first and moved
- * there when all are whole, so that nobody sees half of one. A link stays one, and a device or a pipe is
- * written to. What the pieces throw is thrown on, and nothing is written.
+ * Writes all of the files or none. Each goes into a temporary file first and is renamed when all are
+ * complete. Links are followed, and devices and pipes are written directly. If producing the pieces
+ * throws, the error is rethrown and no file changes.
  */
 export function writeTogether(files: readonly NewFile[]): WriteFault | undefined {
   const drafts: Draft[] = [];
@@ -51,7 +48,7 @@ export function writeTogether(files: readonly NewFile[]): WriteFault | undefined
       else drafts.push(draftOf(file, place));
     });
     inTurn(drafts, ({ draft, mode, pieces }) => writePieces(draft, pieces, mode));
-    // A device keeps what it was given, so it comes when the others are whole.
+    // A write to a device cannot be undone, so it waits until all drafts are complete.
     inTurn(devices, (file) => writePieces(file.path, file.pieces));
     inTurn(drafts, (draft) => moveInto(draft, drafts.length > 1));
     return undefined;
@@ -64,11 +61,11 @@ export function writeTogether(files: readonly NewFile[]): WriteFault | undefined
 }
 
 type Draft = NewFile & {
-  /** Made for this file alone, on the disk that it will be on. */
+  /** A temporary folder on the target's file system. */
   readonly folder: string;
   readonly draft: string;
   readonly target: string;
-  /** Who may use the old file may use the new one, and nobody else. */
+  /** The permissions of the old file, which the new one inherits. */
   readonly mode: number | undefined;
   /** Puts back what was there. */
   undo: () => void;
@@ -91,7 +88,7 @@ function moveInto(draft: Draft, mayBeUndone: boolean): void {
   draft.undo = () => (mode === undefined ? rmSync(target) : renameSync(old, target));
 }
 
-/** By a second name, which takes no time; some disks have no such thing. */
+/** Backs a file up by a hard link, or by a copy where the file system has no links. */
 function keep(file: string, as: string): void {
   try {
     linkSync(file, as);

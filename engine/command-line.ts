@@ -1,8 +1,7 @@
 import { command, type Flags, type Program } from "@receipts/command-line/table.ts";
 import self from "./package.json" with { type: "json" };
 
-// The commands of `receipts`, each with all that it takes. What a command does is in `commands/`, and is
-// loaded when it is asked for.
+// The command table of `receipts`. Each command's code is loaded only when it runs.
 
 const format = {
   format: {
@@ -124,7 +123,6 @@ may only read, the summary of the workflow has the same.`,
   run: async () => (await import("./workflow/pull-request.ts")).pullRequest(),
 });
 
-/** The engine as its users see it. */
 export const receipts: Program = {
   name: "receipts",
   version: self.version,

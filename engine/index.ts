@@ -6,7 +6,7 @@ import { providedByProject } from "./runs/provided-by-project.ts";
 import { canPublish, explanation, tally } from "./runs/report.ts";
 import { type Rerun, rerunAll } from "./runs/rerun-all.ts";
 
-// The door of the engine for other programs, such as an integration of a site builder.
+// The engine's public API, for programs such as a site builder's integration.
 
 export type { Published, Rerun };
 
@@ -23,7 +23,7 @@ export async function refresh({
   tell,
 }: {
   readonly all?: boolean;
-  /** Called with each line for people. */
+  /** Receives each line of the report. */
   readonly tell: (line: string) => void;
 }): Promise<Rerun> {
   const rerun = await rerunAll({
@@ -46,7 +46,7 @@ export async function refresh({
   return rerun;
 }
 
-/** Tells whether earlier results may stand for a run: never where they are published. */
+/** Tells whether cached results may be used. CI and deploys always execute. */
 export function mayReuse(environment: NodeJS.ProcessEnv): boolean {
   return environment["CI"] === undefined && environment["RECEIPTS_DEPLOY"] !== "1";
 }

@@ -1,14 +1,14 @@
-// Whoever reads only the first lines has closed the pipe: no fault, and the work goes on.
+// A reader such as `head` may close the pipe early. That is no error, and the command goes on.
 process.stdout.on("error", (error: NodeJS.ErrnoException) => {
   if (error.code !== "EPIPE") throw error;
 });
 
-/** A line on standard output. */
+/** Prints a line on standard output. */
 export function say(line: string): void {
   process.stdout.write(`${line}\n`);
 }
 
-/** A line on standard error. */
+/** Prints a line on standard error. */
 export function complain(line: string): void {
   process.stderr.write(`${line}\n`);
 }

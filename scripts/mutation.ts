@@ -55,7 +55,7 @@ async function tryKernels(asked: readonly string[]): Promise<number> {
   return status;
 }
 
-/** Undefined when a test fails without any fault. */
+/** Tries every mutant of a kernel. Returns undefined when a test fails on the unchanged code. */
 async function tryKernel(kernel: KernelOnDisk): Promise<Outcome | undefined> {
   const folder = inRoot("build", "mutation");
   mkdirSync(folder, { recursive: true });

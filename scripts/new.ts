@@ -69,7 +69,7 @@ async function planDemo(name: string, manifest: Manifest): Promise<Plan | string
   return demoPlan(name, (await lastOrder()) + 1, manifest);
 }
 
-/** The place of the last demo in the list of demos. */
+/** Returns the highest `order` among the demos. */
 async function lastOrder(): Promise<number> {
   const folder = inRoot("content", "notes", "en");
   const files = (await readdir(folder)).sort();

@@ -43,14 +43,14 @@ if (values.help) {
 function run(file: string): number {
   const scratch = mkdtempSync(path.join(os.tmpdir(), "receipts-workflow-"));
   if (!values.keep) removeAfterUs(scratch);
-  // Root's PostgreSQL runs as somebody else, who has to reach its programs in the clone.
+  // Under root, PostgreSQL runs as another user, who must be able to reach the clone.
   chmodSync(scratch, 0o755);
   const nothing = path.join(scratch, "nothing");
   mkdirSync(nothing);
   try {
     const results = dryRun(file, {
       scratch,
-      // Each job stands in a clone of its own.
+      // The path must be absolute, because each job runs in a separate clone.
       live: /^https?:/.test(values.live ?? "")
         ? String(values.live)
         : path.resolve(values.live ?? nothing),

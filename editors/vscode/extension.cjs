@@ -1,7 +1,7 @@
 const path = require("node:path");
 const { LanguageClient, TransportKind } = require("vscode-languageclient/node");
 
-// What VS Code loads: it starts the program `yichus` that lies beside it, on the editor's own Node.
+// The extension's entry point: starts the bundled `yichus lsp` on the editor's own Node.
 
 /** @type {import("vscode-languageclient/node").LanguageClient | undefined} */
 let client;

@@ -12,8 +12,8 @@ export type Described = {
 };
 
 /**
- * Returns all that a `.vsix` archive holds: the files of the extension, and the two that say what they are,
- * in the form that `vsce package` gives them.
+ * Returns the entries of a `.vsix` archive: the extension's files and the two manifests that `vsce
+ * package` would add.
  */
 export function vsixEntries(extension: Described, files: readonly Entry[]): readonly Entry[] {
   return [

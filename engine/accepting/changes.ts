@@ -14,7 +14,7 @@ import { pointerLines } from "./pointer-lines.ts";
 export type RunChange = {
   readonly run: Run;
   readonly verdict: Verdict;
-  /** Files that it was given and that are not as they were accepted. */
+  /** Inputs that differ from the accepted ones. */
   readonly sources: readonly FileChange[];
   /** Files and streams that it wrote. */
   readonly results: readonly FileChange[];
@@ -28,11 +28,11 @@ export type FileChange = {
   readonly told:
     | { readonly as: "places"; readonly places: readonly Place[] }
     | { readonly as: "lines"; readonly lines: readonly LineChange[] }
-    /** One side is not at hand or is no text, so that only the digests tell. */
+    /** One version is missing or binary, so only digests can be shown. */
     | { readonly as: "digests" };
 };
 
-/** A place of a JSON document where the sides part; compact JSON, `undefined` where one has nothing. */
+/** A value that differs between two JSON documents, as compact JSON; `undefined` where it is absent. */
 export type Place = {
   readonly pointer: string;
   /** The pointer with the ids of what it leads through, such as `operations › t3 › verdict`. */
@@ -45,8 +45,8 @@ export type Place = {
 };
 
 /**
- * What accepting these runs would change, read before anything is written. Runs that are good and runs
- * that did not execute change nothing and are left out.
+ * Returns what accepting these runs would change. Call it before writing anything. Skips runs that are
+ * good or did not execute.
  */
 export async function changesOf(
   judged: readonly Judged[],
@@ -83,7 +83,7 @@ async function resultChanges(run: Run, execution: Execution): Promise<readonly F
   for (const [file, bytes] of filesOf(execution)) {
     const old = await readAccepted(run, file);
     const isStream = !execution.products.has(file);
-    // A stream that nothing was written to is no file.
+    // An empty stream is not stored.
     const [before, after] = [old, isStream && bytes.length === 0 ? undefined : bytes];
     if (before === undefined && after === undefined) continue;
     if (before !== undefined && after?.equals(before) === true) continue;
@@ -136,7 +136,7 @@ function placesOf(
   }));
 }
 
-/** What a reviewer looks for first: decisions, then what may move, then money. */
+/** Classifies a change, so that reviewers see verdicts first, then bands, then balances. */
 function kindOf(pointer: string): Place["kind"] {
   if (/\/(verdict|outcome|status)$/.test(pointer)) return "verdict";
   if (/^\/keys\//.test(pointer)) return "band";

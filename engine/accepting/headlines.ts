@@ -1,6 +1,6 @@
 import type { FileChange, Place, RunChange } from "./changes.ts";
 
-/** What stands above the list of all places, in the order of a reviewer's questions. */
+/** The kinds of change that are summarized above the full list, most important first. */
 export const headlines = ["verdict", "band", "balance"] as const;
 
 export const headings: Readonly<Record<(typeof headlines)[number], string>> = {
@@ -9,7 +9,7 @@ export const headings: Readonly<Record<(typeof headlines)[number], string>> = {
   balance: "Balances moved",
 };
 
-/** Every place of a kind that a run's results hold, with its file. */
+/** Returns a run's changes of one kind, each with its file. */
 export function heldBy(
   { results }: RunChange,
   kind: Place["kind"],
@@ -21,7 +21,7 @@ export function heldBy(
   );
 }
 
-/** `2 runs: 1 changed, 1 new; 3 verdicts flipped, 12 bands moved.` */
+/** Returns a summary such as `2 runs: 1 changed, 1 new; 3 verdicts flipped, 12 bands moved.` */
 export function tallyOf(changes: readonly RunChange[]): string {
   const isNew = changes.filter(({ verdict }) => verdict === "unknown").length;
   const counts = headlines.flatMap((kind) => {

@@ -1,14 +1,14 @@
 import { diffArrays } from "diff";
 
-/** A line that only one side has, with its number there, or a few that both have around it. */
+/** A line of a diff: removed, added, or unchanged context. */
 export type LineChange = {
   readonly side: "before" | "after" | "both";
-  /** Counted from 1; of the later text where both have it. */
+  /** Counted from 1. Context lines have their number in the new text. */
   readonly line: number;
   readonly text: string;
 };
 
-/** How many lines that both have stand around each change. */
+/** The number of unchanged lines shown around each change. */
 const contextLines = 2;
 
 /** Above this number of changed lines, everything from the first to the last is shown as replaced. */
@@ -53,7 +53,7 @@ function sideOf({ added, removed }: Part): LineChange["side"] {
   return added ? "after" : "both";
 }
 
-/** All that lies between the beginning and the end that both share, as taken out and put in. */
+/** Returns a coarse diff that replaces everything between the common prefix and suffix. */
 function replaced(left: readonly string[], right: readonly string[]): readonly Part[] {
   const start = sharedStart(left, right);
   const end = sharedStart(left.slice(start).toReversed(), right.slice(start).toReversed());

@@ -9,7 +9,7 @@ const placesMax = 40;
 /** The most characters that are shown of a source line. */
 const lineMax = 300;
 
-/** The changes as Markdown for a pull request. */
+/** Returns the changes as Markdown for a pull request. */
 export function changesMarkdown(changes: readonly RunChange[]): string {
   if (changes.length === 0) return "No result changes.\n";
   const more = "in build/accepted.html";
@@ -82,7 +82,7 @@ export function cut(text: string, max: number): string {
   return text.length > max ? `${text.slice(0, max - 1)}…` : text;
 }
 
-/** Code, also in a table cell: a bar would end the cell, a line break the row, and a backtick the code. */
+/** Returns a Markdown code span that is safe inside a table cell. */
 export function code(raw: string): string {
   const safe = raw.replaceAll("|", "\\|").replaceAll(/\s+/g, " ");
   const longest = Math.max(0, ...[...safe.matchAll(/`+/g)].map(([ticks]) => ticks.length));
@@ -90,7 +90,7 @@ export function code(raw: string): string {
   return longest === 0 ? `\`${safe}\`` : `${fence} ${safe} ${fence}`;
 }
 
-/** Plain words: no markup, and neither a person nor an issue that GitHub would notify or link. */
+/** Escapes text so that GitHub renders no markup, mentions nobody and links no issue. */
 export function text(raw: string): string {
   const words = raw.replaceAll(/\s+/g, " ").replaceAll(/[\\`*_{}[\]<>|#]/g, "\\$&");
   return words.replaceAll(/[@#]/g, "$&<!-- -->");

@@ -20,10 +20,7 @@ th { text-align: left; color: var(--soft); font-weight: 500; } th, td { padding:
 summary { cursor: pointer; padding-block: 0.3rem; }
 `;
 
-/**
- * The changes as one page that loads nothing: what was accepted before, what is now, and the line of
- * each in the file that keeps it.
- */
+/** Returns a self-contained HTML page that shows each change before and after, with line numbers. */
 export function changesPage(changes: readonly RunChange[]): string {
   const body =
     changes.length === 0

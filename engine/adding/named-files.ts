@@ -3,9 +3,9 @@ import path from "node:path";
 import { inRoot, root } from "../project.ts";
 
 /**
- * Returns the files of the project that a text names, as paths from its top folder: those that lie in
- * `directory`, such as the arguments of a command or what a program says that it misses. A module may be named
- * without its ending, which is then one of `endings`.
+ * Returns the project files that a text mentions, such as a command line or an error message, as paths
+ * from the project's root. Names are resolved against `directory`, and also tried with each of
+ * `endings`, since imports omit them.
  */
 export function namedFiles(
   text: string,
@@ -24,7 +24,7 @@ export function namedFiles(
   return [...found].sort();
 }
 
-/** Returns a name without what may stand around it, such as a full stop, and one of dots as a path. */
+/** Returns other readings of a word: without trailing punctuation, and with `a.b` as `a/b`. */
 function partsOf(word: string): readonly string[] {
   const bare = word.replace(/[.,]+$/, "");
   return [bare, bare.replaceAll(".", "/")];

@@ -7,14 +7,14 @@ import { installedVersion } from "../runs/tools.ts";
 import { mediaTypeOf } from "./media-type.ts";
 import { namedFiles } from "./named-files.ts";
 
-/** A row as its author asks for it. */
+/** The arguments of `receipts add`. */
 export type Asked = {
   readonly id: string;
   readonly title: string;
   readonly directory: string;
   readonly command: Run["command"];
   readonly exitCode: number;
-  /** Files that it reads and that nothing names. */
+  /** Input files that cannot be discovered from the command or its errors. */
   readonly reads: readonly string[];
   /** Further programs that it starts. */
   readonly needs: readonly string[];
@@ -22,16 +22,16 @@ export type Asked = {
 
 export type Proposal = { readonly run: Run; readonly execution: Execution };
 
-/** The command does not end as it should: the message has what it said. */
+/** No manifest row can be derived from the command. The message says why. */
 export class CannotPropose extends Error {}
 
 /** A program may miss one file after the other. */
 const triesMax = 100;
 
 /**
- * Returns the row of a command: executes it in an empty folder with the files that its arguments name, adds
- * each file of the project that it then says it misses, and declares what it wrote. Throws `CannotPropose`
- * when it ends otherwise than asked and names no further file.
+ * Derives a manifest row from a command. Runs it in an empty folder with the files that its arguments
+ * name, adds each project file that it reports missing, and declares what it wrote. Throws
+ * `CannotPropose` when it exits with another status than expected and names no further file.
  */
 export async function proposeRun(asked: Asked, provided: Provided): Promise<Proposal> {
   const { command, directory } = asked;
@@ -51,7 +51,7 @@ export async function proposeRun(asked: Asked, provided: Provided): Promise<Prop
   throw new CannotPropose(`after ${triesMax} executions it still misses files`);
 }
 
-/** Returns what a program said with the project's folder in the place of the one that it ran in. */
+/** Replaces the temporary folder in a program's output by the project's root. */
 function inProject(said: string): string {
   return said.replaceAll(/[^\s'"]*\/receipts-\w{6}\/run\//g, `${root}/`);
 }
@@ -60,7 +60,7 @@ function rowOf(asked: Asked, materials: ReadonlySet<string>): Run {
   const { id, title, directory, command, exitCode, needs } = asked;
   const tools = [command[0], ...needs].flatMap((name) => {
     const version = name.includes("/") ? undefined : installedVersion(name);
-    // A row is good for each version that begins so: patches are to give the same results.
+    // Pin major and minor only: patch releases should give the same results.
     return version === undefined
       ? []
       : [{ name, version: version.split(".").slice(0, 2).join(".") }];

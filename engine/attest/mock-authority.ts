@@ -13,11 +13,11 @@ import { DSSEBundleBuilder, FulcioSigner, RekorWitness, TSAWitness } from "@sigs
 import type { Subject } from "./statements.ts";
 import { identityOf, type Signer } from "./verify-bundle.ts";
 
-/** Certificates and a log of our own, in memory: signing as a workflow does, without a network. */
+/** An in-memory Sigstore for tests, which signs as a workflow does but needs no network. */
 export type MockAuthority = {
-  /** What one has to trust to believe it, as a file of trusted roots. */
+  /** The trusted-root file that verifies its signatures. */
   readonly trustedRoot: string;
-  /** A bundle over a statement, as the attesting action makes it for a workflow. */
+  /** Signs a statement and returns the bundle, as GitHub's attest action does. */
   readonly attest: (statement: Statement, signer: Signer, claims?: Claims) => Promise<string>;
 };
 
@@ -34,8 +34,8 @@ const log = "https://rekor.example";
 const clock = "https://timestamp.example";
 
 /**
- * An authority like the public one, with a log that everybody can read, or like GitHub's own for private
- * repositories, with timestamps in its place.
+ * Creates a mock of public Sigstore, which has a transparency log, or of GitHub's authority for private
+ * repositories, which has timestamps instead.
  */
 export async function mockAuthority(kind: "public" | "private" = "public"): Promise<MockAuthority> {
   const isPrivate = kind === "private";
@@ -96,7 +96,7 @@ export async function mockAuthority(kind: "public" | "private" = "public"): Prom
   return {
     trustedRoot: `${JSON.stringify(TrustedRoot.toJSON(root))}\n`,
     async attest(statement, signer, claims = {}) {
-      // Each of them answers once.
+      // Each mock serves one request.
       await mockFulcio({ baseURL: authority, keyPair });
       if (isPrivate) await mockTSA({ baseURL: clock, keyPair });
       else await mockRekor({ baseURL: log, keyPair });
@@ -130,7 +130,7 @@ function statementText({ predicateType, subjects, predicate }: Statement): strin
   });
 }
 
-/** What GitHub says of a workflow that asks for a certificate; nobody checks its signature here. */
+/** Returns an unsigned OIDC token with the claims that GitHub gives a workflow. */
 function tokenOf(signer: Signer, claims: Claims): string {
   const { repository, workflow, ref } = signer;
   const payload = {

@@ -5,21 +5,22 @@ import type { Judged } from "../runs/compare.ts";
 export type Subject = { readonly name: string; readonly sha256: string };
 
 /**
- * Files that pin all the others: the manifest and `SHA256SUMS` what is the same in every build,
- * `execution.json` the pages and what is of this build alone. A signature has to vouch for these.
+ * A signature must cover these files, which hold the digests of all others. The manifest and
+ * `SHA256SUMS` list the reproducible files; `execution.json` lists pages and files that differ between
+ * builds.
  */
 export const pinningFiles = ["deploy-manifest.json", "SHA256SUMS", "execution.json"] as const;
 
 export const provenanceType = "https://slsa.dev/provenance/v1";
 export const testResultType = "https://in-toto.io/attestation/test-result/v0.1";
 
-/** What the attesting action takes at most: subjects, and bytes of their list. */
+/** Limits of GitHub's attest action: the number of subjects, and the size of their list. */
 const subjectsMax = 1024;
 const bytesMax = 512 * 1024;
 
 /**
- * The list of what is signed, as `sha256sum` writes it: the files that pin all the others, and each of
- * `stable` while they are not too many, so that any of them can be verified by itself.
+ * Returns the files to sign, in `sha256sum` format. Includes `stable` if the limits allow, so that each
+ * of those files can be verified by itself.
  */
 export function subjectList(pinning: readonly Subject[], stable: readonly Subject[]): string {
   const all = [...pinning, ...stable];
@@ -35,8 +36,8 @@ function linesOf(subjects: readonly Subject[]): string {
 }
 
 /**
- * What the runs gave as an in-toto test result (v0.1) over the manifest: `configuration` is each product
- * that was accepted, and each run stands as passed, warned (this machine lacks something) or failed.
+ * Returns the verdicts as an in-toto test result (v0.1). `configuration` lists the accepted products;
+ * each run is passed, warned (unavailable on this machine) or failed.
  */
 export function testResult(
   { runs }: Manifest,

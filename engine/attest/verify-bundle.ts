@@ -4,7 +4,7 @@ import { toSignedEntity, toTrustMaterial, Verifier } from "@sigstore/verify";
 import { z } from "zod";
 import type { Subject } from "./statements.ts";
 
-/** Who may have signed: one workflow of one repository, on one branch, on a machine of GitHub's. */
+/** The expected signer: one workflow of one repository, on one branch, on a GitHub-hosted runner. */
 export type Signer = {
   /** `OWNER/NAME`. */
   readonly repository: string;
@@ -59,9 +59,9 @@ export function readTrustedRoots(text: string): readonly TrustedRoot[] {
 }
 
 /**
- * Whether a Sigstore bundle holds a statement that this signer has signed at a time that a transparency
- * log has recorded, or for a private repository a timestamp, by the first of the roots that vouches for
- * it. Never throws on what the bundle says.
+ * Verifies that `signer` signed a Sigstore bundle, at a time proved by a transparency log or, for a
+ * private repository, a timestamp. Tries each root in turn. A bad bundle gives a reason, never an
+ * exception.
  */
 export function verifyBundle(
   text: string,
@@ -96,7 +96,7 @@ function hasNoLog(text: string): boolean {
   }
 }
 
-/** How many logs have to speak for a signature: as many as the root has, one at most. */
+/** Requires one entry for each kind of log that a public root has, and always one timestamp. */
 function thresholdsOf(root: TrustedRoot) {
   const atMostOne = (logs: readonly unknown[]) =>
     isForPrivate(root) ? 0 : Math.min(logs.length, 1);
@@ -136,19 +136,22 @@ function vouchedBy(text: string, root: TrustedRoot, signer: Signer): Vouched {
   };
 }
 
-/** The name that a certificate gives to a workflow. */
+/** Returns the name that a certificate gives to a workflow. */
 export function identityOf({ repository, workflow, ref }: Signer): string {
   return `https://github.com/${repository}/${workflow}@${ref}`;
 }
 
-/** The same name, with the owner and the repository in whatever letter case: GitHub tells none apart by it. */
+/**
+ * Returns a pattern for the signer's identity. Like GitHub, it ignores the case of owner and
+ * repository.
+ */
 function identityPattern(signer: Signer): RegExp {
   const { repository } = signer;
   const [before, after] = identityOf(signer).split(repository).map(escaped);
   return new RegExp(`^${before}(?i:${escaped(repository)})${after}$`);
 }
 
-/** An extension with a short text, as it stands in a certificate (DER: tag, length, bytes). */
+/** Returns a certificate extension that holds a short text (DER: tag, length, bytes). */
 function oid(id: readonly number[], text: string) {
   const bytes = Buffer.from(text);
   if (bytes.length > 127) throw new Error(`${text} is too long to be compared`);

@@ -5,7 +5,7 @@ import { sha256 } from "../runs/differences.ts";
 import type { Rerun } from "../runs/rerun-all.ts";
 import { pinningFiles, type Subject, subjectList, testResult } from "./statements.ts";
 
-/** Where a build leaves what the workflow's signing job is given beside the site. */
+/** The folder in which a build leaves the inputs of the signing job. */
 const attestFolder = inRoot("build", "attest");
 
 /**
@@ -29,7 +29,7 @@ export async function writeAttestInputs(
   await writeFile(path.join(attestFolder, "test-result.json"), testResult(after, judged, log));
 }
 
-/** The lines of a list that `sha256sum` would write. */
+/** Parses a list in `sha256sum` format. */
 export function readList(text: string): readonly Subject[] {
   const lines = text.split("\n").filter((line) => line !== "");
   return lines.map((line) => ({ sha256: line.slice(0, 64), name: line.slice(66) }));

@@ -26,9 +26,9 @@ export type TrustedDigests = { readonly manifest?: string; readonly execution?: 
 
 /** What a project can check of its own results beyond their bytes. */
 export type ResultCheck = {
-  /** What the published program says was not checked, and now is. */
+  /** The entry under "Not checked" that this check removes from the report. */
   readonly gap: Gap;
-  /** Checks the results of one run as they lie in the copy, with a folder of its own to work in. */
+  /** Checks the published results of one run. `folder` is scratch space. */
   readonly check: (place: Place, run: Run, folder: string) => Promise<readonly Problem[]>;
 };
 
@@ -45,8 +45,8 @@ export type FurtherOptions = {
 };
 
 /**
- * What the published program checks, and then what needs this project's programs: its own checks, and a
- * rerun when it is asked for.
+ * Audits a published copy as `audit.mjs` does, then adds the project's own checks and, on request,
+ * signatures and a rerun.
  */
 export async function auditFurther(place: Place, options: FurtherOptions): Promise<AuditReport> {
   const { digests, rerun } = options;
@@ -96,7 +96,7 @@ async function auditSigned(
   };
 }
 
-/** The manifest of a copy, or why this checkout cannot read it; undefined when there is none. */
+/** Returns the manifest of a copy, or why this checkout cannot read it; undefined when there is none. */
 async function readableManifest(place: Place): Promise<Manifest | string | undefined> {
   const bytes = await place.read(manifestName).catch(() => undefined);
   if (bytes === undefined) return undefined;
@@ -118,7 +118,7 @@ type Copy = {
   readonly scratch: string;
 };
 
-/** Own checks and, when asked for, reruns: row by row, in folders of their own. */
+/** Runs the project's checks and the optional rerun for each row, in separate folders. */
 async function auditRuns(
   { place, manifest: { runs }, scratch }: Copy,
   { rerun, tell, provided, checks }: FurtherOptions,

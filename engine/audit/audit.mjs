@@ -40,9 +40,9 @@ const manifestSchema = "receipts.manifest/1";
 const executionSchema = "receipts.execution/1";
 /** Folders of which every file must be listed. */
 const ownFolders = /^(artifacts|sources|schemas)\//;
-/** Signatures are made over what a build published, so no list has them: they prove themselves. */
+/** Signatures are made after the build, so no list includes them. */
 const attestations = /^attestations\/[\w-]+\.sigstore\.json$/;
-/** What many hosts read and do not serve: headers for the other files, and what they answer with 404. */
+/** Files that many hosts use as configuration and do not serve. */
 const hostFiles = ["_headers", "404.html"];
 const readsAtOnce = 8;
 const secondsMax = 60;
@@ -88,7 +88,7 @@ const secondsMax = 60;
  */
 
 /**
- * What one document says of a file. `from` is the document, `where` the place in it, as people say it.
+ * What one document claims about a file. `from` is the document, `where` the place in it, for messages.
  * @typedef {{ from: string, where: string, sha256?: string, bytes?: number, schema?: string }} Claim
  * @typedef {Map<string, Claim[]>} Claims
  */
@@ -183,7 +183,7 @@ function trustedBy({ manifest, execution }) {
 }
 
 /**
- * 1 when something is wrong; else 2 when something could not be checked; else 0.
+ * Returns 1 when something is wrong, else 2 when something could not be checked, else 0.
  * @param {readonly Problem[]} problems
  * @returns {0 | 1 | 2}
  */
@@ -193,7 +193,7 @@ export function statusOf(problems) {
 }
 
 /**
- * A report for people: what was read, one sentence a problem, what was not checked.
+ * Returns the report as text: what was read, each problem, and what was not checked.
  * @param {AuditReport} report
  */
 export function auditText(report) {
@@ -222,7 +222,7 @@ export function auditText(report) {
 }
 
 /**
- * How far "clean" goes.
+ * The last line of a clean report, which depends on what the reader trusts.
  * @type {Readonly<Record<Trusted, string>>}
  */
 const cleanWords = {
@@ -232,7 +232,7 @@ const cleanWords = {
 };
 
 /**
- * Which document holds which files: a manifest that is trusted says nothing of a page.
+ * Returns lines that say which document covers which files. The manifest covers no page.
  * @param {AuditReport} report
  * @returns {string[]}
  */
@@ -265,7 +265,7 @@ export async function sha256Of(bytes) {
 }
 
 /**
- * A copy in a folder. Node only.
+ * Opens a copy in a folder. Node only.
  * @param {string} folder
  * @returns {Promise<Place>}
  */
@@ -297,7 +297,7 @@ export async function folderPlace(folder) {
 }
 
 /**
- * A copy that is served, read with `fetch` past every cache.
+ * Opens a copy at a web address, bypassing the browser's cache.
  * @param {string} address `https://…/` with or without the last slash
  * @param {AbortSignal} [stopped] ends the reading: what is not read by then could not be checked
  * @returns {Place}
@@ -338,7 +338,7 @@ function claim(claims, name, said) {
 }
 
 /**
- * The file, or `undefined` when it is missing (nothing is said of that yet) or cannot be read.
+ * Reads a file, or returns `undefined`. Reports a read error, but leaves a missing file to the caller.
  * @param {Place} place
  * @param {string} name
  * @param {AuditReport} report
@@ -364,7 +364,7 @@ async function readOr(place, name, report) {
  */
 
 /**
- * The runs of a manifest, as far as they can be read.
+ * Returns the runs of a manifest, as far as they can be read.
  * @param {Uint8Array} bytes
  * @returns {Row[]}
  */
@@ -373,7 +373,7 @@ export function manifestRows(bytes) {
 }
 
 /**
- * The rows of the manifest, read with care: a copy may hold anything.
+ * Returns the rows of an untrusted manifest, and reports those that are malformed.
  * @param {Uint8Array} bytes
  * @param {AuditReport} report
  * @returns {Row[]}
@@ -435,7 +435,7 @@ function wordsOf(list) {
 }
 
 /**
- * A list of files with digests; `undefined` when one has no name or no digest.
+ * Reads a list of files with digests; `undefined` when one has no name or no digest.
  * @param {unknown} list
  * @returns {Named[] | undefined}
  */
@@ -487,7 +487,7 @@ function claimByManifest(runs, claims) {
 }
 
 /**
- * Tells whether a copy holds results that a second program adds up again: it is published with those alone.
+ * Tells whether a copy has results that `second_opinion.py` checks. Only such copies include it.
  * @param {readonly Row[]} runs
  */
 function hasOpinion(runs) {
@@ -497,7 +497,7 @@ function hasOpinion(runs) {
 }
 
 /**
- * Where the site has the schema of a name.
+ * Returns the path at which a schema is published.
  * @param {string} schema
  */
 function schemaPath(schema) {
@@ -533,7 +533,7 @@ async function claimBySums(place, claims, report) {
 }
 
 /**
- * The lines of a checksum list, as `sha256sum` writes and reads them.
+ * Parses a list in `sha256sum` format.
  * @param {Uint8Array} bytes
  * @param {AuditReport} report
  * @returns {Map<string, Claim>} by name
@@ -558,7 +558,8 @@ function sumsOf(bytes, report) {
 }
 
 /**
- * What the build says of itself: the manifest it executed, exit statuses, digests of the pages.
+ * Collects the claims of `execution.json` about the manifest and the pages, and checks its exit
+ * statuses.
  * @param {Place} place
  * @param {readonly Row[]} runs
  * @param {Claims} claims
@@ -590,8 +591,8 @@ async function claimByExecution(place, runs, claims, report) {
 }
 
 /**
- * What documents about deploys say of the manifest that was deployed last. One that is not there is
- * missed where the build lists it.
+ * Collects the manifest digest that each deploy document claims. A missing document is reported later,
+ * if the build lists it.
  * @param {Place} place
  * @param {Claims} claims
  * @param {AuditReport} report
@@ -643,7 +644,7 @@ function compareExits(runs, ended, { notRun, report }) {
 }
 
 /**
- * Compares one file with all that is said of it.
+ * Compares one file with every claim about it.
  * @param {Place} place
  * @param {string} name
  * @param {readonly Claim[]} said
@@ -686,7 +687,7 @@ async function judgeFile(place, name, said, report) {
 }
 
 /**
- * A file that has no digest that anyone gave.
+ * Reports a file that matches none of its claimed digests.
  * @param {string} name
  * @param {{ bytes: Uint8Array<ArrayBuffer>, actual: string }} found
  * @param {readonly Claim[]} wrong
@@ -707,7 +708,7 @@ async function tellChanged(name, { bytes, actual }, wrong, report) {
 }
 
 /**
- * What is left to hold a file to when its digest is right: its size, and the schema it names.
+ * Checks the size and the schema name of a file whose digest is right.
  * @param {string} name
  * @param {Uint8Array} bytes
  * @param {readonly Claim[]} said
@@ -735,7 +736,7 @@ function judgeContent(name, bytes, said, report) {
 }
 
 /**
- * Files that nothing speaks of.
+ * Reports files that no document lists.
  * @param {Place} place
  * @param {Claims} claims
  * @param {AuditReport} report
@@ -811,7 +812,7 @@ function wheres(said) {
 }
 
 /**
- * A relative path with forward slashes that stays below where it starts.
+ * Tells whether a path is relative, uses forward slashes and stays inside the copy.
  * @param {string} name
  */
 function isInside(name) {
@@ -826,7 +827,7 @@ function textOf(bytes) {
 }
 
 /**
- * The object that some bytes are the JSON of, or `undefined`.
+ * Parses a JSON object, or returns `undefined`.
  * @param {Uint8Array} bytes
  * @returns {Record<string, unknown> | undefined}
  */
@@ -840,7 +841,7 @@ function parsed(bytes) {
 }
 
 /**
- * The items of a list as objects; nothing where it is no list.
+ * Returns the items of an array as objects, and none for any other value.
  * @param {unknown} value
  * @returns {Record<string, unknown>[]}
  */
@@ -849,7 +850,7 @@ function listOf(value) {
 }
 
 /**
- * The bytes with each CR LF as LF.
+ * Returns the bytes with each CR LF as LF.
  * @param {Uint8Array} bytes
  */
 export function withoutCarriageReturns(bytes) {
@@ -869,7 +870,7 @@ async function inParallel(items, work) {
 }
 
 /**
- * A folder or an address, as typed.
+ * Opens the folder or address that the user typed.
  * @param {string} typed
  * @returns {Promise<Place>}
  */
@@ -880,7 +881,7 @@ export async function placeOf(typed) {
 }
 
 /**
- * The digests that were typed, or what is wrong with one.
+ * Returns the digests that were typed, or what is wrong with one.
  * @param {{ manifest?: string | undefined, execution?: string | undefined }} typed
  * @returns {{ manifest?: string, execution?: string } | string}
  */
@@ -926,7 +927,7 @@ async function main() {
   return report.status;
 }
 
-/** Whether this file is what Node was asked to run. */
+/** Tells whether Node was started with this file, rather than importing it. */
 async function isProgram() {
   const started = globalThis.process?.argv?.[1];
   if (started === undefined || !import.meta.url.startsWith("file:")) return false;

@@ -3,6 +3,8 @@ import * as core from "@actions/core";
 import { htmlText } from "../runs/html-text.ts";
 import { type AuditReport, addressPlace, auditText, type Place } from "./audit.mjs";
 
+// Audits the live site after a deploy: waits until it is served, and reports to the workflow.
+
 /** A workflow shows ten annotations a step; the last one says how many more there are. */
 const annotationsMax = 9;
 /** A step summary past a megabyte is dropped whole. */
@@ -37,7 +39,7 @@ type Waiting = {
   readonly every?: number;
 };
 
-/** Audits again and again until a copy is clean or the minutes are over; gives the last report. */
+/** Repeats an audit until the copy is clean or time is up, and returns the last report. */
 export async function waitForClean(
   auditOnce: (attempt: number) => Promise<AuditReport>,
   { minutes, tell, every = pauseSeconds }: Waiting,
@@ -51,7 +53,7 @@ export async function waitForClean(
   }
 }
 
-/** In a workflow: what was found as annotations, and the whole report in the step summary. */
+/** Writes findings as annotations and the report as the step summary. Does nothing outside a workflow. */
 export async function reportAudit(report: AuditReport): Promise<void> {
   if (process.env["GITHUB_ACTIONS"] !== "true") return;
   const { problems } = report;
@@ -62,7 +64,7 @@ export async function reportAudit(report: AuditReport): Promise<void> {
     core.error(`${problems.length - annotationsMax} more findings are in the log.`);
   }
   core.summary.addHeading("Audit", 2);
-  // What is added to a summary is read as markup, and a report quotes what a copy holds.
+  // The summary is rendered as HTML, and the report quotes untrusted text.
   const text = Buffer.from(htmlText(auditText(report))).subarray(0, summaryBytesMax);
   core.summary.addCodeBlock(text.toString("utf8"));
   await core.summary.write();

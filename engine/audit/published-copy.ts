@@ -6,8 +6,8 @@ import { type Place, type Problem, sha256Of, withoutCarriageReturns } from "./au
 type Bytes = Uint8Array<ArrayBuffer>;
 
 /**
- * A file of a copy as it was published, where it still can be had: its bytes, or those with LF line
- * endings when they are the ones that have the digest. Undefined when it cannot be read.
+ * Reads a published file, and undoes CRLF line endings if that restores its digest. Returns undefined
+ * when it cannot be read.
  */
 export async function readPublished(
   place: Place,
@@ -21,7 +21,7 @@ export async function readPublished(
   return (await sha256Of(original)) === digest.sha256 ? original : bytes;
 }
 
-/** Where a result of a run lies below a place. */
+/** Returns the path of a run's result in a published copy. */
 export function artifactName({ id }: Run, name: string): string {
   return `artifacts/${id}/${name}`;
 }

@@ -16,9 +16,8 @@ type Means = {
 };
 
 /**
- * Runs a row over the sources that a copy publishes, laid out in `folder`, and compares what it gives
- * with the results that the copy publishes. Returns what is not the same; nothing when all is. Throws
- * `Unavailable` when the machine lacks what the row requires.
+ * Reruns a row in `folder` over a copy's published sources, and returns the differences from its
+ * published results. Throws `Unavailable` when the machine lacks what the row requires.
  */
 export async function rerunPublished(
   place: Place,
@@ -88,7 +87,7 @@ type Compared = {
   readonly digest: { readonly sha256: string } | undefined;
 };
 
-/** What is not the same, in a sentence; undefined when all is. */
+/** Describes how a rerun's result differs from the published one; undefined if they are equal. */
 function difference(id: string, artifact: string, compared: Compared): string | undefined {
   const { published, actual, digest } = compared;
   if (actual === undefined) return `${id} rerun does not write ${artifact}.`;

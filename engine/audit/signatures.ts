@@ -18,17 +18,17 @@ const publishedBundles = [
 
 export type SignatureOptions = {
   readonly signer: Signer;
-  /** Files of the reader's with a bundle each; those that the copy publishes when there are none. */
+  /** Paths of bundles to verify. When empty, the copy's own bundles are verified. */
   readonly bundles: readonly string[];
-  /** A file of trusted roots; those that Sigstore publishes when left out, for which it needs a network. */
+  /** A file of trusted roots. Without one, Sigstore's roots are fetched from the network. */
   readonly trustedRoot: string | undefined;
 };
 
 type Checked = { readonly found: readonly Problem[]; readonly signatures: readonly Signature[] };
 
 /**
- * Who published a copy: each bundle has to be signed by the one workflow that deploys, and its digests
- * have to be those of the files. One of them has to vouch for the files that pin all others.
+ * Verifies who published a copy. Each bundle must be signed by the deploying workflow and match the
+ * files, and the provenance must cover all of `pinningFiles`.
  */
 export async function checkSignatures(place: Place, options: SignatureOptions): Promise<Checked> {
   const roots = await trustedRoots(options.trustedRoot);
@@ -78,7 +78,7 @@ async function textOf(place: Place, name: string): Promise<string | undefined> {
   return bytes === undefined ? undefined : new TextDecoder().decode(bytes);
 }
 
-/** The files that a statement gives another digest than they have. */
+/** Returns a problem for each signed file that is missing or has another digest. */
 async function wrongSubjects(
   place: Place,
   bundle: string,

@@ -3,7 +3,7 @@ import { providedByProject } from "../runs/provided-by-project.ts";
 import { accept, isWorkflow } from "./accept.ts";
 import { projectManifest } from "./project-manifest.ts";
 
-/** Takes in what the runs of a project give now, and returns the exit status. */
+/** Accepts the current results of a project's runs, and returns the exit status. */
 export async function acceptProject(ids: readonly string[], previewOnly: boolean): Promise<number> {
   await projectManifest();
   if (isWorkflow(process.env)) {

@@ -17,7 +17,7 @@ const markdownPath = "build/accepted.md";
 
 type Manner = {
   readonly provided: Provided;
-  /** Writes what would change, and takes nothing in. */
+  /** Reports what would change, and accepts nothing. */
   readonly previewOnly: boolean;
 };
 
@@ -27,8 +27,8 @@ export function isWorkflow(environment: NodeJS.ProcessEnv): boolean {
 }
 
 /**
- * Executes the named runs, or all, takes what they gave as the accepted results, and writes what changed
- * into two pages. Returns the exit status.
+ * Executes the named runs, or all, accepts their results, and reports the changes as HTML and Markdown.
+ * Returns the exit status.
  */
 export async function accept(
   ids: readonly string[],

@@ -18,8 +18,8 @@ export type AddOptions = {
 };
 
 /**
- * Writes the row of a command, typed in this folder, into the manifest: runs it to see what it reads and
- * writes. Throws `CannotRun` when there is no such row to write.
+ * Adds a command to the manifest, after running it to see what it reads and writes. Throws `CannotRun`
+ * when that fails.
  */
 export async function add(
   id: string,
@@ -80,7 +80,7 @@ function tellOf({ materials, products, tools = [] }: Run): void {
   say(`needs   ${list(tools.map(({ name, version }) => `${name} ${version}`))}`);
 }
 
-/** `cities/most-people` as `Most people`. */
+/** Turns `cities/most-people` into `Most people`. */
 function titleFrom(id: string): string {
   const words = (id.split("/").at(-1) ?? id).replaceAll("-", " ");
   return `${words.slice(0, 1).toUpperCase()}${words.slice(1)}`;

@@ -7,7 +7,7 @@ import { rerun } from "./rerun.ts";
 
 type Manner = { readonly all: boolean; readonly twice: boolean; readonly json: boolean };
 
-/** Executes what has changed of a project, or all of it, and returns the exit status. */
+/** Executes a project's changed runs, or all of them, and returns the exit status. */
 export async function rerunProject(
   only: string | undefined,
   { all, twice, json }: Manner,

@@ -16,7 +16,7 @@ type Manner = {
   readonly provided: Provided;
   readonly twice: boolean;
   readonly json: boolean;
-  /** Take what has not changed from the last pass. */
+  /** Reuses the last results of runs whose inputs have not changed. */
   readonly reuse?: boolean;
   readonly save?: string;
   readonly builder?: string;

@@ -6,9 +6,8 @@ import { openMemory } from "../runs/reuse.ts";
 import { type Provided, programsOf } from "../runs/starting/provided.ts";
 
 /**
- * Executes some rows beside what lies in `artifacts/`, and tells of each. A run that does not end as
- * declared leaves its last good result there, and only its verdict says so; one whose sources are not
- * the accepted ones is `edited`.
+ * Executes some rows and updates `artifacts/`, for the development server. A failed run keeps its last
+ * good result. A run whose sources differ from the accepted ones gets the verdict `edited`.
  */
 export async function rerunEdited(
   ids: ReadonlySet<string>,
@@ -43,7 +42,7 @@ export async function rerunEdited(
   await memory.save();
 }
 
-/** A result over other sources is no worse and no better than the accepted one: it is another. */
+/** Turns `bad` into `edited` when the sources changed, since another result is then expected. */
 function asEdited(judged: Judged): Judged {
   const hasOtherSources = judged.findings.some(({ part }) => part === "material");
   return judged.verdict === "bad" && hasOtherSources ? { ...judged, verdict: "edited" } : judged;
@@ -63,7 +62,7 @@ export async function staleRuns(
   return stale;
 }
 
-/** Runs that are given one of these files, by path from the top of the repository. */
+/** Returns the ids of the runs that read one of these files (paths from the project's root). */
 export function readersOf(files: ReadonlySet<string>, runs: readonly Run[]): ReadonlySet<string> {
   const readers = runs.filter(({ materials }) => materials.some(({ name }) => files.has(name)));
   return new Set(readers.map(({ id }) => id));

@@ -6,10 +6,10 @@ import { inRoot } from "../project.ts";
 const settleMilliseconds = 150;
 
 /**
- * Calls `onChange` with the files that changed, one change after the other and never two at a time.
- * `wanted` says which files count, by path from the top of the repository, and is asked again after
- * each change. Their folders are watched, because an editor may put a new file in a file's place.
- * Rejects when the first answer of `wanted` does; a later one that fails keeps the files of before.
+ * Calls `onChange` with the files that changed, never concurrently. `wanted` lists the files to watch,
+ * from the project's root, and is called again after each change. Watches their folders, because
+ * editors may replace a file. Rejects if the first call of `wanted` does; a later failure keeps the old
+ * list.
  */
 export async function watchFiles(
   wanted: () => Promise<readonly string[]>,
@@ -45,7 +45,7 @@ export async function watchFiles(
         changed.add(file);
         settle();
       });
-      // A folder that goes is looked for again at the next change.
+      // If the folder disappears, the next change tries to watch it again.
       watcher.on("error", () => watchers.delete(folder));
       watchers.set(folder, watcher);
     }

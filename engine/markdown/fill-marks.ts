@@ -11,12 +11,12 @@ const mark =
 
 const shownMax = 60;
 
-/** A figure between marks that is not what its run gives, or that leads nowhere. */
+/** A marked figure that is out of date, or that names no result. */
 type MarkProblem = { readonly line: number; readonly sentence: string };
 
 export type Filled = { readonly text: string; readonly problems: readonly MarkProblem[] };
 
-/** Tells of a place whether it is text, and no code that only shows how marks are written. */
+/** Returns a test for whether an offset lies outside code, where marks are only examples. */
 function outsideCode(text: string): (at: number) => boolean {
   const code = [...text.matchAll(/^(```|~~~)[\s\S]*?^\1|`[^`\n]*`/gm)];
   return (at) => !code.some(({ index, 0: { length } }) => index <= at && at < index + length);
@@ -30,8 +30,8 @@ export function markedRuns(text: string): ReadonlySet<string> {
 }
 
 /**
- * Returns a Markdown text with each figure as its run gives it, and what was not so before. `read` returns a
- * file of a run; undefined when there is none.
+ * Updates the marked figures of a Markdown text, and lists those that were wrong. `read` returns a file
+ * of a run, or undefined.
  */
 export function fillMarks(
   text: string,

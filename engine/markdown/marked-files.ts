@@ -10,9 +10,9 @@ import { fillMarks, markedRuns } from "./fill-marks.ts";
 const skipped = new Set(["node_modules", "accepted", "artifacts", "build", "dist"]);
 
 /**
- * Compares the figures between marks in each Markdown file of the project with what the runs gave, or with what
- * was accepted of those that were not executed. Returns a sentence for each figure that is another; with
- * `write`, the files then have the right ones.
+ * Compares the marked figures in the project's Markdown files with the runs' results (the accepted ones
+ * for runs that did not execute). Returns a message for each wrong figure; with `write`, also corrects
+ * it.
  */
 export async function checkMarkedFiles(
   rerun: Pick<Rerun, "executions" | "unavailable" | "after">,

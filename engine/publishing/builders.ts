@@ -6,7 +6,7 @@ import { sha256 } from "../runs/differences.ts";
 import type { Rerun } from "../runs/rerun-all.ts";
 import { workflowLog } from "./execution-report.ts";
 
-/** What this machine says of the manifest's rows. */
+/** Returns this machine's description and its verdict on each row, for `builders.json`. */
 export function thisBuilder({ before, judged }: Pick<Rerun, "before" | "judged">): Builders {
   return {
     schema: "receipts.builders/1",
@@ -43,7 +43,7 @@ export async function withOthers(own: Builders, files: readonly string[]): Promi
   return { ...own, builders };
 }
 
-/** Rows of which another machine says other than this one, where it could execute them. */
+/** Returns a line for each row that another machine executed with a different verdict. */
 export function disagreements({ builders: [own, ...others] }: Builders): readonly string[] {
   const verdicts = new Map(own?.runs.map(({ id, verdict }) => [id, verdict]));
   return others.flatMap(({ system, architecture, runs }) =>

@@ -9,7 +9,10 @@ import { installedVersion } from "../runs/tools.ts";
 /** How a build went, without the digests of what it published. */
 export type Execution = Omit<ExecutionReport, "files">;
 
-/** How this build went: when, where, with what, and what each run took. `now` ends it. */
+/**
+ * Returns the content of `execution.json`: times, machine, tools and each run's cost. `now` is the
+ * build's end.
+ */
 export function executionReport(
   { after, executions, unavailable }: Pick<Rerun, "after" | "executions" | "unavailable">,
   manifestSha256: string,
@@ -58,14 +61,14 @@ function runner(): ExecutionReport["runner"] {
   };
 }
 
-/** The page that shows the log of the workflow that this is; `null` outside of one. */
+/** Returns the address of this workflow run's log, or `null` outside a workflow. */
 export function workflowLog(): string | null {
   const { GITHUB_SERVER_URL, GITHUB_REPOSITORY, GITHUB_RUN_ID } = process.env;
   if (GITHUB_RUN_ID === undefined) return null;
   return `${GITHUB_SERVER_URL}/${GITHUB_REPOSITORY}/actions/runs/${GITHUB_RUN_ID}`;
 }
 
-/** Node and what is in it, the packages that a build goes through, and what rows declare. */
+/** Returns the versions of Node, of the build's packages and of the tools that rows declare. */
 function tools(runs: readonly Run[], packages: readonly string[]): ExecutionReport["tools"] {
   const { node, v8 = "unknown", icu = "unknown" } = process.versions;
   const declared = new Set(runs.flatMap(({ tools = [] }) => tools.map(({ name }) => name)));
@@ -78,7 +81,7 @@ function tools(runs: readonly Run[], packages: readonly string[]): ExecutionRepo
   ];
 }
 
-/** The versions of the programs that runs are made of, by name. */
+/** Returns the version of each program that the runs start, by name. */
 export function programVersions(runs: readonly Run[]): ReadonlyMap<string, string> {
   return new Map(
     runs.map(({ command: [name], tools = [] }) => {

@@ -31,10 +31,9 @@ const triesMax = 3;
 const pauseSeconds = 10;
 
 /**
- * Reads what lies at an address or in a folder as the deploy before this one; undefined when nothing was
- * deployed there. Another commit has written it, maybe a newer one, so a document that cannot be read is
- * reported and left out: the history then begins anew, and the deploy goes on. Throws when a host does not
- * answer: a later try can still save the history.
+ * Reads the previous deploy from an address or a folder; undefined when there is none. It may come from
+ * a newer commit, so an unreadable document is reported and skipped. Throws when the host does not
+ * answer, because a later try can still save the history.
  */
 export async function readPrevious(
   typed: string,
@@ -90,7 +89,7 @@ async function readOr(place: Place, name: string, pause: number): Promise<Buffer
 /** What was live before, and what is different now. */
 export type SinceDeploy = { readonly previous: Previous | undefined; readonly diff: DeployDiff };
 
-/** What changed since a deploy; for a JSON product of which the old bytes are still there, where. */
+/** Returns the changes since a deploy, with JSON pointers where the old product can still be read. */
 export async function sinceDeploy(
   previous: Previous | undefined,
   { after, executions, unavailable }: Pick<Rerun, "after" | "executions" | "unavailable">,
@@ -120,7 +119,7 @@ export async function sinceDeploy(
 
 type Changed = { readonly id: string; readonly change: RowChange; readonly bytes: Buffer };
 
-/** A product whose old bytes are not what the old manifest says tells nothing of what changed. */
+/** Adds the differing values to a change, if the old product matches the old manifest's digest. */
 async function explain(place: Place, { id, change, bytes }: Changed): Promise<RowChange> {
   const old = await place.read(`artifacts/${id}/${change.name}`).catch(() => undefined);
   if (old === undefined || sha256(Buffer.from(old)) !== change.before) return change;
@@ -134,7 +133,7 @@ type Told = {
   readonly log: string | null;
 };
 
-/** The history with this deploy at its end; nothing of what was there is changed. */
+/** Returns the history with this deploy appended. */
 export function historyWith(
   previous: Previous | undefined,
   {

@@ -15,13 +15,13 @@ import { historyWith, type SinceDeploy } from "./previous.ts";
 import { roCrateText } from "./ro-crate.ts";
 import { ownSchemas } from "./schemas.ts";
 
-/** How much the site is, for the last line of a build. */
+/** The size of the published site. */
 export type Published = { readonly files: number; readonly bytes: number };
 
 /** The part of a rerun that is published. */
 type Executed = Pick<Rerun, "executions" | "unavailable" | "after">;
 
-/** Folders that hold nothing but what is published here: a build leaves nothing of an earlier one. */
+/** Folders that publishing deletes and writes anew. */
 export const ownFolders = ["artifacts", "sources", "schemas", "programs", "archives"];
 
 /** What a build knows beside its results: when it began, and what was live before it. */
@@ -29,7 +29,7 @@ export type BuildInfo = {
   readonly startedOn: Date;
   readonly since: SinceDeploy;
   readonly builders: Builders;
-  /** Files of earlier deploys that lie in the folder, by name, each with when the last build ended that made it. */
+  /** Files kept from earlier deploys, each with the end time of the last build that made it. */
   readonly kept?: ReadonlyMap<string, string>;
   readonly own?: OwnParts;
 };
@@ -38,20 +38,18 @@ export type BuildInfo = {
 export type OwnParts = {
   /** What the published folder is called. */
   readonly name: string;
-  /** The same for the same sources: they are listed in `SHA256SUMS`. */
+  /** Reproducible files, which are listed in `SHA256SUMS`. */
   readonly files: ReadonlyMap<string, Buffer>;
-  /** Packages of npm that a build goes through: `execution.json` has their versions. */
+  /** The npm packages whose versions `execution.json` records. */
   readonly packages: readonly string[];
 };
 
 const noOwnParts: OwnParts = { name: "Receipts", files: new Map(), packages: [] };
 
 /**
- * Puts what a reviewer needs beside the pages. The same for the same sources: `artifacts/<run>/<product>`
- * exactly as written, `sources/<path>` exactly as read, the manifest made anew from what ran, the program
- * that checks a copy, the project's own parts, and `SHA256SUMS` over all of these. Of this build alone:
- * `diff.json`, `history.json`, `builders.json` and `ro-crate-metadata.json`; and `execution.json`, with
- * the clocks and the digests of everything that lies in `out` and not in that list.
+ * Writes everything a reviewer needs into `out`. `SHA256SUMS` lists the reproducible files: artifacts,
+ * sources, schemas, the manifest, the auditor and the project's own parts. `execution.json` lists all
+ * others: pages, `diff.json`, `history.json`, `builders.json` and `ro-crate-metadata.json`.
  */
 export async function publish(
   out: string,
@@ -97,7 +95,7 @@ export async function publish(
   return { files: stable.size + listed.length + 1, bytes: size + text.length };
 }
 
-/** What two builds of the same sources may have differently, beside `execution.json`. */
+/** Returns the diff, the history and the RO-Crate, which differ from build to build. */
 function volatileFiles(
   { after, unavailable }: Executed,
   execution: Execution,
@@ -154,7 +152,7 @@ async function write(folder: string, name: string, bytes: Buffer): Promise<void>
   await writeFile(target, bytes);
 }
 
-/** Every file below, by its path with forward slashes, sorted. */
+/** Lists all files below a folder, sorted, with forward slashes. */
 async function filesBelow(folder: string): Promise<readonly string[]> {
   const entries = await readdir(folder, { recursive: true, withFileTypes: true });
   return entries

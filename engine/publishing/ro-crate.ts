@@ -9,14 +9,14 @@ type Entity = {
 
 type Reference = { readonly "@id": string };
 
-/** Files that say what the others are, with what they are called. */
+/** The metadata files of every published folder: name, title and media type. */
 const ownFiles = [
   ["deploy-manifest.json", "What was run on what, with digests", "application/json"],
   ["SHA256SUMS", "Digests of everything that is the same in every build", "text/plain"],
   ["audit.mjs", "A program that checks a copy of this site", "text/javascript"],
 ] as const;
 
-/** Those that only some projects publish. */
+/** Metadata files that only some projects publish. */
 const furtherFiles = [
   ["second_opinion.py", "A program that adds the results up again", "text/x-python"],
 ] as const;
@@ -34,8 +34,8 @@ type Described = {
 };
 
 /**
- * The published folder as a Process Run Crate 0.5 on RO-Crate 1.1: each run is an action of a program
- * on files that gave files. A view of the manifest and of `execution.json`, in which nothing is new.
+ * Describes the published folder as a Process Run Crate 0.5 (RO-Crate 1.1), with one action for each
+ * run. All of it is derived from the manifest and `execution.json`.
  */
 export function roCrateText(
   { runs }: Manifest,
@@ -132,7 +132,7 @@ function outputs(run: Run): readonly Output[] {
   return [...products, ...streams];
 }
 
-/** Each published file once: a source may be read by several runs. */
+/** Lists each published file once: a source may be read by several runs. */
 function fileEntities(runs: readonly Run[], published: ReadonlySet<string>): readonly Entity[] {
   const sources = runs.flatMap(({ materials }) =>
     materials.map(({ name, digest, bytes }) => ({
@@ -158,7 +158,7 @@ function fileEntities(runs: readonly Run[], published: ReadonlySet<string>): rea
   }));
 }
 
-/** A path as a relative URI. */
+/** Returns a path as a relative URI. */
 function fileId(name: string): string {
   return name.split("/").map(encodeURIComponent).join("/");
 }

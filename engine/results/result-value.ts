@@ -26,7 +26,7 @@ export function resultValue(name: string, bytes: Uint8Array, pointer: string): R
   return { ok: false, why: `${at} has ${contentOf(valueAt(document, found))}` };
 }
 
-/** Returns a result as a document. Throws a SyntaxError when a `.json` is none. */
+/** Parses a result by its file ending. Throws a SyntaxError for invalid JSON. */
 function readResult(name: string, bytes: Uint8Array): unknown {
   const text = new TextDecoder().decode(bytes);
   if (name.endsWith(".json")) return JSON.parse(text);
@@ -47,7 +47,7 @@ export function tableOf(name: string, text: string): readonly (readonly string[]
   return split.value.filter((cells) => cells.some((cell) => cell !== ""));
 }
 
-/** Returns what parts the names of a heading: what stands there most often. */
+/** Guesses the separator: the candidate that occurs most often in the heading. */
 function separatorOf(text: string): Separator {
   const heading = text.slice(0, text.search(/[\r\n]|$/)).replaceAll(/"[^"]*"/g, "");
   const [most = ","] = ([",", ";", "\t"] as const).toSorted(
@@ -58,7 +58,7 @@ function separatorOf(text: string): Separator {
 
 const namesShown = 12;
 
-/** Says what there is below a place: its length, or its names. */
+/** Describes an array by its length and an object by its keys, for an error message. */
 function contentOf(value: unknown): string {
   if (Array.isArray(value)) return `${value.length} entries, from /0 on`;
   if (typeof value !== "object" || value === null) return `no value but ${JSON.stringify(value)}`;

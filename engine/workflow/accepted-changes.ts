@@ -6,10 +6,10 @@ import { acceptedPath } from "../runs/accepted.ts";
 import { sha256 } from "../runs/differences.ts";
 import { fileAt } from "./git.ts";
 
-/** A run as it stands on each side: undefined where there is none. */
+/** A run in the base commit and in this checkout; undefined where it is absent. */
 type Sides = readonly [before: Run | undefined, after: Run | undefined];
 
-/** A file on each side by its digest; undefined where a side has none. */
+/** A file's digest in the base commit and in this checkout. */
 type Pinned = readonly [before: string | undefined, after: string | undefined];
 
 const emptyDigest = sha256(Buffer.of());
@@ -39,7 +39,7 @@ function runChange(sides: Sides, commit: string): RunChange | undefined {
   );
   const outputs = (side: Run | undefined) => [
     ...(side?.products ?? []),
-    // A stream that nothing was written to is no file.
+    // An empty stream is not stored.
     ...(side?.byproducts ?? [])
       .filter(({ digest }) => digest?.sha256 !== emptyDigest)
       .map(({ name, digest }) => ({ name: `${name}.txt`, digest })),

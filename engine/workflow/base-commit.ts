@@ -21,7 +21,9 @@ export function baseCommitOf({ headCommit, baseBranch }: PullRequest): string {
   return git("merge-base", "FETCH_HEAD", "HEAD").toString().trim();
 }
 
-/** Reads the commit's own text: in a shallow checkout, git's names for its parents lead nowhere. */
+/**
+ * Reads HEAD's parents from the commit object, because `HEAD^` does not resolve in a shallow checkout.
+ */
 function parentsOfHead(): readonly string[] {
   const [header = ""] = git("cat-file", "commit", "HEAD").toString().split("\n\n");
   return [...header.matchAll(/^parent ([0-9a-f]+)$/gm)].map(([, parent]) => parent ?? "");

@@ -2,7 +2,7 @@ import { setTimeout as wait } from "node:timers/promises";
 import { HttpClient } from "@actions/http-client";
 import * as z from "zod";
 
-/** Begins our comment, where a reader does not see it, and finds it again on the next push. */
+/** The invisible first line of our comment, by which the next push finds it. */
 export const mark = "<!-- receipts: results of this pull request -->";
 
 /** GitHub refuses a comment of more characters. */
@@ -24,7 +24,7 @@ export type CommentPlace = {
   readonly pullRequest: number;
 };
 
-/** GitHub did not do what was asked; `status` is its answer's. */
+/** A request to GitHub failed with this HTTP status. */
 export class Refused extends Error {
   readonly status: number;
 
@@ -35,10 +35,8 @@ export class Refused extends Error {
 }
 
 /**
- * Writes the one comment of ours on a pull request, whose text begins with the mark: the one that is there
- * is changed, and a new one is made only where `isNeeded`. Throws `Refused`.
- *
- * Each try looks for the comment again: one that GitHub made although its answer got lost is not made twice.
+ * Updates our comment on a pull request, or creates it if `isNeeded`. Throws `Refused`. Each retry
+ * looks for the comment again, so a lost response does not lead to a duplicate.
  */
 export async function writeComment(
   place: CommentPlace,
@@ -81,7 +79,7 @@ const commentsSchema = z.array(
   }),
 );
 
-/** Those who may write to the repository: a stranger can put the mark into a comment too. */
+/** Authors whose comment may be ours. A stranger can copy the mark too. */
 const insiders = new Set(["OWNER", "MEMBER", "COLLABORATOR"]);
 
 async function ownComment(place: CommentPlace): Promise<number | undefined> {
@@ -101,7 +99,7 @@ async function ownComment(place: CommentPlace): Promise<number | undefined> {
   }
 }
 
-/** What may go well a little later. */
+/** A temporary failure, to be retried after `seconds`. */
 class Passing extends Refused {
   readonly seconds: number;
 

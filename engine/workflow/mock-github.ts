@@ -1,10 +1,10 @@
 import { createServer, type IncomingMessage, type ServerResponse } from "node:http";
 import { text } from "node:stream/consumers";
 
-// GitHub's API for the comments of pull requests, as far as its documentation says what it does: a process
-// of its own, which prints its address. Besides, `/mock/…` shows and sets what is behind it.
+// A mock of GitHub's API for pull request comments, for tests. It runs as a separate process and prints
+// its address. `/mock/state` reads and sets its state.
 
-/** An answer given once in place of the right one; with `after`, what was asked is done all the same. */
+/** An error response to give once. With `after`, the request still takes effect. */
 export type Failure = {
   readonly verb: string;
   readonly status: number;
@@ -22,7 +22,7 @@ export type Comment = {
 export type State = {
   readonly comments: readonly Comment[];
   readonly failures: readonly Failure[];
-  /** What was asked, such as `GET ?per_page=100&page=1`. */
+  /** The requests received, such as `GET ?per_page=100&page=1`. */
   readonly asked: readonly string[];
 };
 

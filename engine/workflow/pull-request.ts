@@ -19,9 +19,9 @@ const summaryBytesMax = 1024 * 1024;
 type Environment = Readonly<Record<string, string | undefined>>;
 
 /**
- * Does what a workflow has to for a pull request: executes all rows in two surroundings, annotates what is
- * not good, and shows before and after of the accepted results that change, in the summary and in one
- * comment. Returns the exit status of the rerun: a comment that cannot be written fails nothing.
+ * Checks a pull request: executes every row twice, annotates failures, and shows the changes to
+ * accepted results in the summary and in one comment. Returns the rerun's exit status, even if
+ * commenting fails.
  */
 export async function pullRequest({
   environment = process.env,
@@ -69,7 +69,7 @@ async function show(results: Results, event: PullRequest, environment: Environme
   });
   const comment = `${mark}\n${text}`;
   const isNeeded = isWorthAComment(results);
-  // For a workflow that lets another job write, which runs nothing of the pull request.
+  // Lets a separate job post the comment, one that runs no code of the pull request.
   const file = path.join(folder || os.tmpdir(), "receipts-comment.md");
   writeFileSync(file, comment);
   core.setOutput("comment", file);
@@ -91,7 +91,7 @@ async function show(results: Results, event: PullRequest, environment: Environme
   }
 }
 
-/** Adds the results to what the step's summary already says, as far as GitHub takes it. */
+/** Appends the results to the step summary, within GitHub's size limit. */
 async function writeSummary(results: Results, file: string | undefined): Promise<void> {
   if (file === undefined) return;
   const text = resultsText(results, {

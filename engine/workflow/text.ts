@@ -3,6 +3,8 @@ import type { RunChange } from "../accepting/changes.ts";
 import { tallyOf } from "../accepting/headlines.ts";
 import { code, cut, runMarkdown, text } from "../accepting/markdown.ts";
 
+// Writes a pull request's results as Markdown that fits into a comment or a step summary.
+
 /** What is known of the results of a pull request. */
 export type Results = {
   /** The commit that ran. */
@@ -12,7 +14,7 @@ export type Results = {
     readonly verdict: Verdict;
     readonly findings: readonly { readonly name: string; readonly message: string }[];
   }[];
-  /** What accepted results change, or why that cannot be told. */
+  /** The changes to accepted results, or why they are unknown. */
   readonly changes: readonly RunChange[] | { readonly unknown: string };
 };
 
@@ -23,7 +25,7 @@ type Room = {
   readonly more: string;
 };
 
-/** So many runs that are not good are named. */
+/** The most runs that a list names. */
 const namedMax = 20;
 const messageMax = 300;
 

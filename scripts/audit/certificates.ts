@@ -7,7 +7,7 @@ import type { Program } from "receipts/runs/starting/program.ts";
 import { bundlePrograms } from "../programs/bundle.ts";
 import { asProgram } from "../programs/provided.ts";
 
-/** The documents that carry a certificate, and the command that adds it up. */
+/** The schemas of documents that carry a certificate. */
 const certified: readonly unknown[] = ["yichus.admission/1", "yichus.admission/2"];
 
 /** Checks the certificates in a copy with `yichus verify-certificate`, which is bundled when first needed. */
@@ -26,7 +26,7 @@ export function certificateCheck(): ResultCheck {
   };
 }
 
-/** How many products of a run carry a certificate. */
+/** Counts the products of a run that carry a certificate. */
 function certificatesOf({ products }: Run): number {
   return products.filter(({ schema }) => certified.includes(schema)).length;
 }

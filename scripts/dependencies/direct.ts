@@ -3,12 +3,12 @@ import path from "node:path";
 import * as z from "zod";
 import { inRoot } from "../paths.ts";
 
-/** A package that one of our own asks for by name. */
+/** A direct dependency of one of our workspaces. */
 type Direct = {
   readonly name: string;
   readonly version: string;
   readonly licence: string;
-  /** Of its folder, in bytes; undefined where this machine did not install it. */
+  /** Its installed size; undefined where this machine did not install it. */
   readonly bytes: number | undefined;
   /** Why the project needs it; undefined when `reasons.json` does not say. */
   readonly reason: string | undefined;
@@ -16,11 +16,11 @@ type Direct = {
 
 export type Dependencies = {
   readonly direct: readonly Direct[];
-  /** How many packages came with these. */
+  /** The number of indirect dependencies. */
   readonly transitive: number;
-  /** Names of packages that want to run something when they are installed. */
+  /** Packages that have an install script. */
   readonly installing: readonly string[];
-  /** Names with a reason that nothing asks for. */
+  /** Entries of `reasons.json` that are no longer dependencies. */
   readonly unneeded: readonly string[];
 };
 
@@ -44,13 +44,13 @@ const installed = "node_modules/";
 /** A lock file and the reasons, as JSON. */
 export type Checked = { readonly lock: unknown; readonly reasons: unknown };
 
-/** Those of this repository. */
+/** Reads this repository's lock file and reasons. */
 export function checkedIn(): Checked {
   const json = (file: string): unknown => JSON.parse(readFileSync(inRoot(file), "utf8"));
   return { lock: json("package-lock.json"), reasons: json("scripts/dependencies/reasons.json") };
 }
 
-/** What a lock file says, sorted by name. Throws a zod error when it is none. */
+/** Lists the dependencies in a lock file, sorted by name. Throws a zod error on malformed input. */
 export function dependencies({ lock, reasons }: Checked): Dependencies {
   const why = z.record(z.string(), z.string().min(1)).parse(reasons);
   const { packages } = lockSchema.parse(lock);
@@ -81,7 +81,7 @@ export function dependencies({ lock, reasons }: Checked): Dependencies {
   };
 }
 
-/** Where it is installed for one of our own folders: beside that folder's own, or at the top. */
+/** Returns where a workspace finds a package: in its own `node_modules`, or in the root's. */
 function placeOf(
   name: string,
   folder: string,
@@ -99,7 +99,7 @@ function nameAt(at: string): string {
   return at.slice(at.lastIndexOf(installed) + installed.length);
 }
 
-/** Without the packages that lie inside it. */
+/** Returns the size of a package without its nested `node_modules`. */
 function bytesIn(folder: string): number | undefined {
   if (!existsSync(folder)) return undefined;
   let bytes = 0;

@@ -4,12 +4,12 @@ import path from "node:path";
 import { say } from "receipts/terminal.ts";
 import { inRoot } from "../paths.ts";
 
-// What only one command needs is not part of the project's install. It has a package.json and a lock
-// file in a folder of its own and is installed, as locked, when that command is first run.
+// Packages that only one command needs are left out of the main install. They have a separate folder
+// with a lock file, and are installed when that command first runs.
 
 /**
- * Installs the packages of such a folder, unless what its lock file says is there already, and returns
- * where they are. Throws when npm does not succeed.
+ * Runs `npm ci` in such a folder unless it is up to date, and returns its `node_modules`. Throws if npm
+ * fails.
  */
 export function installWhereUsed(folder: string, what: string): string {
   const packages = inRoot(folder, "node_modules");

@@ -5,9 +5,8 @@ import semver from "semver";
 import * as z from "zod";
 import { inRoot } from "../paths.ts";
 
-// npm asks the registry what a tag such as `latest` means each time it installs, and refuses a lock file
-// that no longer agrees. So a lock file holds only while everything in it is asked for by a version, a
-// range or bytes that cannot change.
+// Finds dependencies that are requested by a tag such as `latest`. npm resolves tags on every install
+// and refuses a lock file that no longer agrees, so one of them can break `npm ci` on any day.
 
 const asked = z.record(z.string(), z.string()).optional();
 const lockSchema = z.object({
@@ -27,7 +26,7 @@ const overridesSchema: z.ZodType<Overrides> = z.lazy(() =>
 );
 const manifestSchema = z.object({ overrides: overridesSchema.optional() });
 
-/** Those of every lock file in this repository, each after the name of its file. */
+/** Returns the moving requests of every lock file in this repository, prefixed by the file's name. */
 export function movingRequestsHere(): readonly string[] {
   const names = ["*package-lock.json", "*npm-shrinkwrap.json"];
   const files = execFileSync("git", ["ls-files", ...names], { cwd: inRoot(), encoding: "utf8" });
@@ -42,10 +41,7 @@ export function movingRequestsHere(): readonly string[] {
     );
 }
 
-/**
- * What a lock file and the package.json beside it ask for by a name that may mean something else tomorrow:
- * a tag of the registry, or a branch or tag of git. One sentence each.
- */
+/** Returns a message for each dependency requested by a registry tag, or by a git branch or tag. */
 export function movingRequests(lock: unknown, manifest: unknown): readonly string[] {
   const { overrides = {} } = manifestSchema.parse(manifest);
   const inPackages = Object.entries(lockSchema.parse(lock).packages).flatMap(([at, each]) =>

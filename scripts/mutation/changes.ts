@@ -1,20 +1,19 @@
 import ts from "typescript";
 import { sqlChanges } from "./sql-changes.ts";
 
-/** One small fault: what stands in the source, what stands there instead, and the whole node with it. */
+/** One mutation: the original text, its replacement, and the whole node after the change. */
 export type Change = {
   readonly before: string;
   readonly after: string;
   readonly text: string;
-  /** Where in the node it stands, when not at its start. */
+  /** The offset within the node. Defaults to 0. */
   readonly at?: number;
 };
 
 /**
- * The faults that are put into one node of a syntax tree, none or several: operators, conditions,
- * constants, calls and statements, after Offutt and others, "An Experimental Determination of
- * Sufficient Mutant Operators" (1996), and the same in SQL. A fault that another one of the list makes
- * as well is left out, and so is what a compiler asks for and nothing can reach.
+ * Returns the mutations of one syntax node: operators, conditions, constants, calls, statements and
+ * SQL, after Offutt and others, "An Experimental Determination of Sufficient Mutant Operators" (1996).
+ * Skips duplicates, and unreachable code that only satisfies the type checker.
  */
 export function changesOf(node: ts.Node): readonly Change[] {
   if (isPartOfOptionalChain(node)) return [];
@@ -94,7 +93,7 @@ const otherMethods: ReadonlyMap<string, string> = new Map([
   ["startsWith", "endsWith"],
 ]);
 
-/** Methods that answer with what they are called on where they have nothing to do. */
+/** Methods whose call can be dropped, because the result has the type of the receiver. */
 const selections: ReadonlySet<string> = new Set([
   "filter",
   "reverse",
@@ -145,7 +144,7 @@ function anchorChanges(node: ts.RegularExpressionLiteral): readonly Change[] {
   ];
 }
 
-/** A condition that always holds and one that never does. */
+/** Returns the mutations of a condition to `true` and to `false`. */
 function conditionChanges(node: ts.Node): readonly Change[] {
   if (!isCondition(node)) return [];
   const isRepeated = !ts.isIfStatement(node.parent) && !ts.isConditionalExpression(node.parent);
@@ -163,7 +162,7 @@ function isCondition(node: ts.Node): boolean {
   );
 }
 
-/** `if (it === undefined) throw …`: the compiler asks for it, and it never holds. */
+/** Recognizes `if (it === undefined) throw …`, which only satisfies the type checker. */
 function isAskedForCondition(node: ts.Node): boolean {
   const { parent } = node;
   return (
@@ -173,7 +172,7 @@ function isAskedForCondition(node: ts.Node): boolean {
   );
 }
 
-/** What an index or a `?.` gives where there is nothing: the compiler asks for it, and nothing reads it. */
+/** Recognizes the fallback in `a[i] ?? x` or `a?.b ?? x`, which only satisfies the type checker. */
 export function isAskedFor(node: ts.Node): boolean {
   const { parent } = node;
   if (!ts.isBinaryExpression(parent) || parent.right !== node) return false;
@@ -182,7 +181,7 @@ export function isAskedFor(node: ts.Node): boolean {
   return ts.isElementAccessExpression(left) || (left.flags & ts.NodeFlags.OptionalChain) !== 0;
 }
 
-/** For whole numbers `< n + 1` is `<= n`, which the operator becomes as well. */
+/** Recognizes `n` in `< n`: mutating it to `n + 1` would repeat the mutation to `<= n`. */
 function isSameElsewhere(node: ts.Node): boolean {
   const { parent } = node;
   return (
@@ -192,7 +191,7 @@ function isSameElsewhere(node: ts.Node): boolean {
   );
 }
 
-/** Of `… ? -1 : 1` only the sign is read; that -1 becomes 1 is a change of its own. */
+/** Recognizes the numbers in `… ? -1 : 1`, where only the sign matters. */
 function isSign(node: ts.Node): boolean {
   const branch = ts.isPrefixUnaryExpression(node.parent) ? node.parent : node;
   if (!ts.isConditionalExpression(branch.parent)) return false;

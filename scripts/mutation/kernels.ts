@@ -2,23 +2,23 @@ import { globSync, readFileSync } from "node:fs";
 import { inRoot } from "../paths.ts";
 import { type Instrumented, instrument, type Mutant } from "./mutants.ts";
 
-/** A part of the programs that must not be wrong, and the tests that hold it. */
+/** A critical part of the programs, and the tests that must notice faults in it. */
 type Kernel = {
   readonly name: string;
   /** Patterns of paths, from the top of the repository. */
   readonly files: readonly string[];
   readonly tests: readonly string[];
-  /** Full names of tests in these files that have to do with something else. */
+  /** Matches the full names of tests to skip, because they cover other code. */
   readonly skipped?: RegExp;
 };
 
-/** What every ledger promises, on PostgreSQL in the process. */
+/** The ledger's conformance suite, on in-process PostgreSQL. */
 const conformance = "ledger/store/pglite.test.ts";
 
-/** What it promises of other parts. */
+/** Its sections that cover neither postings nor verification. */
 const elsewhere = "the door|migrate|apply|the relay|patience|restored|reads|status";
 
-/** Files that only make words for people are left out. */
+/** Files that only format messages are left out. */
 export const kernels: readonly Kernel[] = [
   {
     name: "money",
@@ -40,7 +40,7 @@ export const kernels: readonly Kernel[] = [
     name: "verify",
     files: ["ledger/audit/{heads,projection,verify,verify-chain,verify-guards,verify-history}.ts"],
     tests: [conformance],
-    // Of the ledgers that are broken in one way, those that no other test stands for.
+    // Runs only those cases of a broken ledger that no other test covers.
     skipped: new RegExp(
       `${elsewhere}|append|the guards|rebuilding|rebuilt|for people|in that way\\W+(?!\\W|zero|two|each|all|the last|a reversal|a role|a guard that is down: drop trigger journals)`,
     ),
@@ -90,11 +90,11 @@ export const kernels: readonly Kernel[] = [
   },
 ];
 
-/** A kernel as it stands on this disk: each file with its faults, and the tests in their order. */
+/** A kernel ready to run: its instrumented files, and its test files in order. */
 export type KernelOnDisk = {
   readonly name: string;
   readonly files: ReadonlyMap<string, Instrumented>;
-  /** Each one's number is its place. */
+  /** A mutant's number is its index. */
   readonly mutants: readonly Mutant[];
   readonly tests: readonly string[];
   readonly skipped: RegExp | undefined;

@@ -12,20 +12,19 @@ export type Mutant = {
   readonly after: string;
 };
 
-/** A file in which every fault is there to be switched on, and the faults by their number. */
+/** A source text that contains all its mutants behind switches. */
 export type Instrumented = { readonly text: string; readonly mutants: readonly Mutant[] };
 
 /** The name of the switch in an instrumented file. */
 const switchName = "__mutation";
 
-/** In it, how many turns a loop has made since it began. */
+/** The name of a loop's iteration counter in an instrumented file. */
 const turnsName = "__turns";
 
 /**
- * Puts all faults into a file at once, each behind `__mutation.on(number)`, which says whether it is
- * the one that is tried, and `__mutation.tick(turns)` into each loop, since a fault may keep it from
- * ending. Numbers start at `first`. What runs once when the module is loaded stays as it is, and so
- * does what is thrown: a throw says that something cannot happen.
+ * Rewrites a file so that it contains every mutant behind `__mutation.on(number)`, numbered from
+ * `first`. Each loop calls `__mutation.tick(turns)`, to detect mutants that never end. Top-level code
+ * and `throw` statements are not mutated.
  */
 export function instrument(file: string, source: string, first: number): Instrumented {
   const tree = ts.createSourceFile(file, source, ts.ScriptTarget.ES2024, true);
@@ -58,7 +57,7 @@ export function instrument(file: string, source: string, first: number): Instrum
     text += source.slice(at, node.end);
     if (ts.isIterationStatement(node, false)) text = `{let ${turnsName} = 0;${text}}`;
     if (isReached) text = withFaults(node, text);
-    // Around all faults: a body that one of them takes away has turns as well.
+    // The tick goes outside the switches, so that it also counts when a mutant removes the body.
     return isBodyOfLoop(node) ? `{${switchName}.tick(${turnsName} += 1);${text}}` : text;
   };
 
@@ -93,7 +92,7 @@ function isLeftAlone(node: ts.Node): boolean {
   );
 }
 
-/** The name of a property where it is declared: no value. */
+/** Tells whether a node is the name in a property declaration. */
 function isName(node: ts.Node): boolean {
   const { parent } = node;
   return (

@@ -28,7 +28,7 @@ type Survivor = {
 const reasonsPath = inRoot("scripts", "mutation", "survivors.json");
 const resultsPath = inRoot("scripts", "mutation", "results.json");
 
-/** Why a fault may survive: by file, then by reason. Written by hand. */
+/** The format of `survivors.json`, which says why no test can notice a fault. */
 const reasonsSchema = z.array(
   z.strictObject({
     file: z.string(),
@@ -39,7 +39,7 @@ const reasonsSchema = z.array(
 
 type Reasons = z.infer<typeof reasonsSchema>;
 
-/** The checked-in reasons. Throws when the file has another form. */
+/** Reads the checked-in reasons. Throws when the file has another form. */
 export function readReasons(): Reasons {
   return reasonsSchema.parse(JSON.parse(readFileSync(reasonsPath, "utf8")));
 }
@@ -89,7 +89,7 @@ function keyOf({ file, code, before, after }: Omit<Mutant, "line">): string {
   return `${file}: ${oneLine(before)} → ${oneLine(after)} in: ${code}`;
 }
 
-/** What has to be mended before the kernel counts as tested, one sentence each. */
+/** Returns a message for each unexplained survivor, each stale reason, and a score that is too low. */
 export function problemsOf({ kernel, faults, survivors, stale }: Outcome): readonly string[] {
   const share = (100 * (faults - survivors.length)) / faults;
   return [
@@ -112,7 +112,7 @@ function oneLine(text: string): string {
   return text === "" ? "nothing" : text.replaceAll(/\s+/g, " ");
 }
 
-/** Takes the row of a kernel into the checked-in table, which stays in the order of `names`. */
+/** Updates a kernel's row in `results.json`, keeping the order of `names`. */
 export function writeRow(outcome: Outcome, names: readonly string[]): void {
   const { kernel, faults, killed, endless, survivors } = outcome;
   const rows = decodeMutation(readFileSync(resultsPath, "utf8"));
@@ -122,7 +122,7 @@ export function writeRow(outcome: Outcome, names: readonly string[]): void {
   writeFileSync(resultsPath, encodeMutation(all));
 }
 
-/** One line for a terminal. */
+/** Returns the counts as one line. */
 export function outcomeText({ kernel, faults, killed, endless, survivors }: Outcome): string {
   return `${kernel}: ${faults} faults, ${killed} killed, ${endless} endless, ${survivors.length} survived`;
 }

@@ -1,6 +1,6 @@
 import type { Change } from "./changes.ts";
 
-/** A word or sign of SQL, and what stands there instead. */
+/** SQL keywords and operators with their mutations. */
 const swaps: readonly (readonly [pattern: RegExp, other: string])[] = [
   [/ is distinct from /g, " is not distinct from "],
   [/ is not null\b/g, " is null"],
@@ -24,8 +24,8 @@ const swaps: readonly (readonly [pattern: RegExp, other: string])[] = [
 ];
 
 /**
- * The faults in the SQL of a template literal, whose text is given with its quotes; undefined when it
- * holds no SQL. Placeholders and comments stay.
+ * Returns the SQL mutations of a template literal (given with its backticks), or undefined if it is not
+ * SQL. Placeholders and comments are not mutated.
  */
 export function sqlChanges(literal: string): readonly Change[] | undefined {
   if (!/^`\s*(?:select|with|coalesce|set local)\b/.test(literal)) return undefined;

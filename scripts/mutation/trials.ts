@@ -1,7 +1,7 @@
 import { appendFileSync, readFileSync } from "node:fs";
 import { z } from "zod";
 
-/** What is written down while faults are tried: one JSON text a line. */
+/** A line of the log through which the test process reports to `npm run mutation`. */
 const trialSchema = z.discriminatedUnion("kind", [
   /** A test runs through these faults; it was tried with those that no test had noticed so far. */
   z.strictObject({ kind: z.literal("reached"), numbers: z.array(z.int()) }),
@@ -20,7 +20,7 @@ export function writeTrial(path: string, trial: Trial): void {
   appendFileSync(path, `${JSON.stringify(trial)}\n`);
 }
 
-/** All that was written down so far. Throws when the file does not exist. */
+/** Reads the log. Throws when the file does not exist. */
 export function readTrials(path: string): readonly Trial[] {
   const lines = readFileSync(path, "utf8").split("\n").slice(0, -1);
   return lines.map((line) => trialSchema.parse(JSON.parse(line)));

@@ -3,10 +3,10 @@ import { afterEach, beforeEach, TestRunner } from "vitest";
 import { z } from "zod";
 import { readTrials, writeTrial } from "./trials.ts";
 
-// Set up before each test file. After a test has passed, it is run again with each fault that it
-// reaches and that no test before it has noticed. All in one process: a fault costs no start.
+// A Vitest setup file. After a test passes, it runs the test again with each mutant that the test
+// reaches and no earlier test has killed, all in the same process.
 
-/** The same cases for every fault, and no search for the smallest one. */
+/** Every mutant sees the same random cases, and failures are not shrunk. */
 fc.configureGlobal({ seed: 1986, endOnFailure: true });
 
 const { MUTATION_TRIALS: trials, MUTATION_COUNT: count } = z

@@ -30,7 +30,7 @@ export default defineConfig({
     ...(skipped === undefined ? {} : { testNamePattern: `^(?!.*(?:${skipped.source}))` }),
     setupFiles: [inRoot("scripts", "mutation", "try-mutants.ts")],
     environment: "node",
-    // What is kept from an ordinary run has no faults in it.
+    // Cached modules from an ordinary run are not instrumented.
     fsModuleCache: false,
     fileParallelism: false,
     sequence: { sequencer: InGivenOrder },

@@ -8,7 +8,7 @@ export type Plan = { readonly files: ReadonlyMap<string, string>; readonly manif
 const languages = ["en", "ja"] as const;
 const sources = ["model.bosatsu", "spec.bosatsu", "handlers.bosatsu"] as const;
 
-/** A post beside a run that is there already; `date` as `2026-11-30`. */
+/** Plans the files of a new post that shows an existing run. `date` looks like `2026-11-30`. */
 export async function postPlan(
   name: string,
   { run, date }: { readonly run: Run; readonly date: string },
@@ -28,7 +28,9 @@ export async function postPlan(
   return { files: new Map(await Promise.all(pages)), manifest: { ...manifest, runs } };
 }
 
-/** A demo of its own: sources that work, a batch, a page in each language, and the row of its run. */
+/**
+ * Plans the files of a new demo: working sources, a batch, a page in each language, and a manifest row.
+ */
 export async function demoPlan(name: string, order: number, manifest: Manifest): Promise<Plan> {
   const folder = `content/demos/${name}`;
   const values = { TITLE: titleOf(name), NAME: name, ORDER: String(order) };
@@ -52,7 +54,7 @@ export async function demoPlan(name: string, order: number, manifest: Manifest):
   };
 }
 
-/** A row that nobody has accepted yet: no digests. */
+/** Returns the demo's manifest row, without digests until it is accepted. */
 function rowOf(name: string, folder: string): Run {
   return {
     id: `${name}/sample`,
@@ -87,12 +89,12 @@ function template(file: string): Promise<string> {
   return readFile(inRoot("scripts", "new", file), "utf8");
 }
 
-/** `fruit-shelf` as `Fruit shelf`. */
+/** Turns `fruit-shelf` into `Fruit shelf`. */
 function titleOf(name: string): string {
   return `${name.slice(0, 1).toUpperCase()}${name.slice(1).replaceAll("-", " ")}`;
 }
 
-/** `fruit-shelf` as `FruitShelf`, as a Bosatsu package is called. */
+/** Turns `fruit-shelf` into the Bosatsu package name `FruitShelf`. */
 function packageOf(name: string): string {
   return name
     .split("-")

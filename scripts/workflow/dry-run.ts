@@ -6,13 +6,13 @@ import { isWanted, runStep, type StepResult, type Surroundings } from "./steps.t
 import { type Job, needsGitHub, readWorkflow, type Workflow } from "./workflow-file.ts";
 
 /**
- * How a job ended; `needs GitHub` is one that signs, deploys or writes there, or comes after one; one
- * that was not asked for counts as one that did well.
+ * How a job ended. `needs GitHub` marks a job that writes there, or depends on one that does. Later
+ * jobs treat `not asked for` as success.
  */
 export type JobResult = "success" | "failure" | "skipped" | "needs GitHub" | "not asked for";
 
 export type DryRun = {
-  /** An empty folder for checkouts and what jobs hand on. */
+  /** An empty folder for checkouts and uploaded artifacts. */
   readonly scratch: string;
   /** What stands for the live site: a folder or an address. */
   readonly live: string;
@@ -23,7 +23,7 @@ export type DryRun = {
   readonly tell: (line: string) => void;
 };
 
-/** Names that GitHub would give, of a repository that nobody has. */
+/** The `github` context of a fictitious repository. */
 const names: Readonly<Record<string, string>> = {
   "github.repository": "nobody/receipts",
   "github.repository_owner": "nobody",
@@ -34,9 +34,8 @@ const names: Readonly<Record<string, string>> = {
 };
 
 /**
- * Does on this machine what a committed workflow would do, job by job in the file's order: the same
- * texts of the same steps, in a fresh clone each. Jobs that may write at GitHub are left out, and so are
- * those that need them.
+ * Runs a committed workflow locally, job by job in the file's order, each in a fresh clone. Skips jobs
+ * with write permissions and those that depend on them.
  */
 export function dryRun(file: string, options: DryRun): ReadonlyMap<string, JobResult> {
   const { workflow } = readWorkflow(file);
@@ -59,7 +58,7 @@ export function dryRun(file: string, options: DryRun): ReadonlyMap<string, JobRe
 
 type Outputs = Readonly<Record<string, string>>;
 
-/** Whether a job was asked for, or hands something on to one that was. */
+/** Returns a test for whether a job was selected, or has outputs that a selected job needs. */
 function askedFor({ jobs }: Workflow, only: readonly string[]): (name: string) => boolean {
   return (name) =>
     only.length === 0 ||
@@ -72,7 +71,7 @@ type Known = {
   readonly isAsked: boolean;
   readonly options: DryRun;
   readonly results: ReadonlyMap<string, JobResult>;
-  /** What jobs have handed on, by their name. */
+  /** The outputs of finished jobs, by job name. */
   readonly handed: Map<string, Outputs>;
   readonly context: Context;
 };
@@ -105,7 +104,7 @@ function resultOf({ name, job, env }: Named, known: Known): JobResult {
   return oks.every(Boolean) ? "success" : "failure";
 }
 
-/** Runs the steps of a job in a clone of its own; whether none failed that counts. */
+/** Runs the steps of a job in a fresh clone, and returns whether the job succeeded. */
 function runJob(
   { name, job, env }: Named,
   { options, results, handed }: Known,
@@ -140,7 +139,7 @@ function runJob(
   return isOk;
 }
 
-/** What a hosted machine's steps see, with nothing of the caller's but where programs are. */
+/** Returns a hosted runner's environment. Only `PATH` and `HOME` come from the caller. */
 function environmentOf(env: Named["env"], context: Context): Readonly<Record<string, string>> {
   const own = Object.entries(env ?? {}).map(([key, value]) => [
     key,
@@ -186,7 +185,7 @@ function contextOf({ options, results, handed, outputs, matrix = {} }: Sources):
   };
 }
 
-/** What a job says of one before it: `result`, or `outputs` and a name. */
+/** Looks up `needs.JOB.result` or `needs.JOB.outputs.NAME`. */
 function neededBy(
   job: string,
   [part, name = ""]: readonly string[],

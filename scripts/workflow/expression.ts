@@ -1,4 +1,4 @@
-/** What an expression can come to. */
+/** The value of a GitHub Actions expression. */
 export type Value = string | number | boolean | null | readonly Value[];
 
 /** Looks up a name such as `github.repository`, and calls a function such as `always`. */
@@ -10,8 +10,8 @@ export type Context = {
 const tokenPattern = /'(?:[^']|'')*'|[\w.*-]+|&&|\|\||[!=]=|[!(),]/g;
 
 /**
- * The value of a workflow expression, in the part of that language that our workflows use: names, texts,
- * numbers, calls, `!`, `==`, `!=`, `&&`, `||` and parentheses. Throws on anything else, with the text.
+ * Evaluates the subset of GitHub Actions expressions that our workflows use: names, strings, numbers,
+ * calls, `!`, `==`, `!=`, `&&`, `||` and parentheses. Throws on anything else.
  */
 export function evaluated(text: string, context: Context): Value {
   const tokens = text.match(tokenPattern) ?? [];
@@ -32,7 +32,7 @@ function takes(reader: Reader, token: string): boolean {
   return true;
 }
 
-/** Like JavaScript's: the value of the side that decides. Both sides are read, and looked up. */
+/** Evaluates `||` to the operand that decides, as JavaScript does, but without short-circuiting. */
 function either(reader: Reader, context: Context): Value {
   let left = both(reader, context);
   while (takes(reader, "||")) {
@@ -87,7 +87,7 @@ export function isTrue(value: Value): boolean {
   return value !== "" && value !== 0 && value !== false && value !== null;
 }
 
-/** A text with every `${{ expression }}` in it replaced by what it comes to. */
+/** Replaces every `${{ expression }}` in a text by its value. */
 export function interpolated(text: string, context: Context): string {
   return text.replaceAll(/\$\{\{(.*?)\}\}/g, (_, inner) => {
     const value = evaluated(String(inner).trim(), context);

@@ -5,15 +5,17 @@ import { inRoot } from "../paths.ts";
 import { type Context, evaluated, interpolated, isTrue } from "./expression.ts";
 import { type Action, readAction, type Step } from "./workflow-file.ts";
 
+// Runs workflow steps locally, with stand-ins for the GitHub actions that they use.
+
 /** Where the steps of a job run, and what they are given. */
 export type Surroundings = {
   /** The job's own checkout. */
   readonly folder: string;
-  /** What jobs hand to each other: a folder for each uploaded name. */
+  /** Holds one folder for each uploaded artifact. */
   readonly artifacts: string;
   /** What stands for the live site. */
   readonly live: string;
-  /** Files that stand for the ones a workflow writes its outputs and its summary to. */
+  /** The folder for a step's script, outputs and summary. */
   readonly scratch: string;
   readonly environment: Readonly<Record<string, string>>;
   readonly context: Context;
@@ -49,7 +51,7 @@ export function runText(
   return { ok: status === 0, outputs: outputsIn(readFileSync(output, "utf8")) };
 }
 
-/** `name=value` lines, and those that go over several lines between two equal marks. */
+/** Parses `GITHUB_OUTPUT`: `name=value` lines and `name<<DELIMITER` blocks. */
 function outputsIn(text: string): Readonly<Record<string, string>> {
   const pattern = /^([\w-]+)(?:=(.*)|<<(.+)\n([\s\S]*?)\n\3)$/gm;
   const found = [...text.matchAll(pattern)];
@@ -83,7 +85,7 @@ export function runStep(step: Step, surroundings: Surroundings): StepResult {
   return typeof result === "boolean" ? { ok: result, outputs: {} } : result;
 }
 
-/** Whether a step is to run, when the ones before it are `ok` or not. */
+/** Tells whether a step runs, given its `if` and whether the earlier steps succeeded. */
 export function isWanted(condition: string | undefined, isOk: boolean, context: Context): boolean {
   if (condition === undefined) return isOk;
   const text = condition.replace(/^\$\{\{(.*)\}\}$/s, "$1");
@@ -142,7 +144,7 @@ const actions: Readonly<Record<string, Counterpart>> = {
     const source = path.resolve(folder, from);
     if (!existsSync(source)) return given["if-no-files-found"] !== "error";
     const target = path.join(artifacts, name);
-    // A file goes by its own name, a folder by what is in it.
+    // A file is uploaded under its name, a folder as its contents.
     const isFile = path.extname(from) !== "";
     cpSync(source, isFile ? path.join(target, path.basename(from)) : target, { recursive: true });
     return true;
@@ -153,7 +155,7 @@ const actions: Readonly<Record<string, Counterpart>> = {
     const names = readdirSync(artifacts)
       .filter((each) => wanted.test(each))
       .sort();
-    // One alone is unpacked without a folder of its name, and a pattern may match none.
+    // A single artifact is unpacked without a folder of its name. A pattern may match none.
     for (const each of names) {
       const target = path.join(folder, to, names.length === 1 ? "" : each);
       cpSync(path.join(artifacts, each), target, { recursive: true });

@@ -70,23 +70,23 @@ export type Workflow = z.infer<typeof workflowSchema>;
 
 const folder = inRoot(".github", "workflows");
 
-/** The names of the committed workflows, such as `deploy.yml`, sorted. */
+/** Returns the names of the committed workflows, such as `deploy.yml`, sorted. */
 export function workflowNames(): readonly string[] {
   return readdirSync(folder).sort();
 }
 
-/** A committed workflow, and its text. Throws on a key that our workflows do not use. */
+/** Reads a committed workflow. Throws on a key that our workflows do not use. */
 export function readWorkflow(name: string): { readonly text: string; readonly workflow: Workflow } {
   const text = readFileSync(`${folder}/${name}`, "utf8");
   return { text, workflow: workflowSchema.parse(parse(text)) };
 }
 
-/** Whether a job may write anywhere at GitHub: such a job is of no use anywhere else. */
+/** Tells whether a job has a write permission, and so cannot run locally. */
 export function needsGitHub({ permissions }: Pick<Job, "permissions">): boolean {
   return Object.values(permissions).includes("write");
 }
 
-/** The action that a folder holds. Throws on a key that ours does not use. */
+/** Reads a folder's `action.yml`. Throws on a key that ours does not use. */
 export function readAction(folder: string): Action {
   return actionSchema.parse(parse(readFileSync(path.join(folder, "action.yml"), "utf8")));
 }

@@ -9,11 +9,12 @@ import { librarySources } from "../bosatsu/library/sources.ts";
 import { declaredName } from "../bosatsu/library-selection.ts";
 import type { Place, Region, Source } from "../bosatsu/tree/source.ts";
 
-/** What an editor asks of some sources, without a word of its protocol. */
+// Diagnostics, hover, completion and renaming, independent of the language server protocol.
+
 
 let last: { readonly key: string; readonly compilation: Compilation } | undefined;
 
-/** Compiles the sources, or returns what came of it when the same ones were asked about last. */
+/** Compiles the sources, and caches the last compilation. */
 export function compiled(sources: readonly Source[]): Compilation {
   const key = JSON.stringify(sources.map(({ path, text }) => [path, text]));
   if (last?.key !== key) last = { key, compilation: compile(sources, { lints: "warn" }) };
@@ -57,7 +58,7 @@ export function definitionIn(
   return definitionAt(compiled(sources), path, offset);
 }
 
-/** Returns the package of the library that a place is in, and the name there; `undefined` for another place. */
+/** Returns the library package and the name at a place; `undefined` outside the library. */
 export function libraryNameAt({
   path,
   region,
@@ -69,7 +70,7 @@ export function libraryNameAt({
 }
 
 type OfferedName = Completion & {
-  /** What imports it, where the file does not do so yet. */
+  /** The edit that imports the name, if the file needs one. */
   readonly importing: ReturnType<typeof importEdit> | undefined;
 };
 
@@ -95,8 +96,8 @@ export type Renaming =
   | { readonly ok: false; readonly why: string };
 
 /**
- * Returns the edits that give the name at an offset another one, in every source. The new texts are
- * compiled before: a name that is taken, or that would mean something else somewhere, is refused.
+ * Returns the edits that rename the name at an offset in every source. Compiles the edited texts first,
+ * and refuses a name that causes a new problem.
  */
 export function rename(
   sources: readonly Source[],
@@ -119,7 +120,7 @@ export function rename(
     const case_ = isUpper(old) ? "capital" : "small";
     return { ok: false, why: `\`${old}\` needs a name that begins with a ${case_} letter.` };
   }
-  // Where an import gave it a name of its own, that one stays.
+  // An alias from `import … as` keeps its name.
   const edits = uses.filter(({ text }) => text === old).map((use) => ({ ...use, text: name }));
   const fault = newFault(sources, edits);
   return fault === undefined ? { ok: true, edits } : { ok: false, why: fault };
@@ -129,7 +130,7 @@ function isUpper(name: string): boolean {
   return /^[A-Z]/.test(name);
 }
 
-/** What would be wrong after the edits and is not now, in the words of the compiler. */
+/** Returns the first compiler message that the edits would introduce. */
 function newFault(
   sources: readonly Source[],
   edits: readonly (Place & { readonly text: string })[],
@@ -161,7 +162,7 @@ function edited(
   return { path, text: result };
 }
 
-/** Returns the whole text in the one style, or `undefined` where it cannot be parsed. */
+/** Returns the formatted text, or `undefined` if it does not parse. */
 export function formatted(source: Source): string | undefined {
   const result = format(source);
   return result.ok ? result.text : undefined;

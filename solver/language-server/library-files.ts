@@ -9,7 +9,10 @@ export function libraryText(file: string): string {
   return librarySources.find((it) => it.path === file)?.text ?? "";
 }
 
-/** An editor shows files: one of the library is written for it when somebody goes there. */
+/**
+ * Returns a temporary folder into which library sources are written on demand, so that editors can open
+ * them.
+ */
 export function libraryFolder(version: string): Library {
   const folder = path.join(tmpdir(), `yichus-${version}`).replaceAll("\\", "/");
   return {

@@ -2,6 +2,8 @@ import { fileURLToPath, pathToFileURL } from "node:url";
 import type { Position, Range } from "vscode-languageserver";
 import { positionAt, type Region } from "../bosatsu/tree/source.ts";
 
+// Converts between the protocol's URIs and positions and the compiler's paths and offsets.
+
 /** Returns the path of a document of an editor; `undefined` for one that is no file. */
 export function pathOf(uri: string): string | undefined {
   if (!uri.startsWith("file:")) return undefined;

@@ -5,10 +5,12 @@ import { diagnose } from "./answers.ts";
 import { rangeOf, uriOf } from "./places.ts";
 import { type Project, programOf, textOf } from "./project.ts";
 
-/** What is typed while the sources are checked is checked together, after so many milliseconds of quiet. */
+/** How long typing must pause before the sources are checked. */
 const quietMilliseconds = 30;
 
-/** Returns a function after whose last call every open file is checked, with what it imports. */
+/**
+ * Returns a debounced function that checks all open files with their imports and sends the diagnostics.
+ */
 export function checker(connection: Connection, project: Project, library: string): () => void {
   let waiting: NodeJS.Timeout | undefined;
   let shown = new Set<string>();
@@ -22,7 +24,7 @@ export function checker(connection: Connection, project: Project, library: strin
   const send = (file: string, found: readonly Diagnostic[]) => {
     const text = textOf(project, file) ?? "";
     const diagnostics = found.map((it) => shownProblem(text, it));
-    // An editor that has gone hears nothing, and the server ends with it.
+    // Sending fails only when the editor has closed, which also ends the server.
     connection.sendDiagnostics({ uri: uriOf(file), diagnostics }).catch(() => {});
   };
   return () => {
@@ -31,7 +33,7 @@ export function checker(connection: Connection, project: Project, library: strin
   };
 }
 
-/** The problems of each file; one that two programs share has each of its own once. */
+/** Returns the problems by file, without duplicates where programs share a file. */
 function problemsIn(
   programs: readonly (readonly Source[])[],
 ): ReadonlyMap<string, ReadonlyMap<string, Diagnostic>> {

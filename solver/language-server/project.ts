@@ -3,7 +3,7 @@ import type { Files } from "@receipts/command-line/world.ts";
 import { declaredName } from "../bosatsu/library-selection.ts";
 import { plainSource, type Source } from "../bosatsu/tree/source.ts";
 
-/** More files than that in the folders of an editor are not looked at, which the server says. */
+/** The server reads at most this many files of a workspace, and warns if there are more. */
 export const projectFilesMax = 10_000;
 
 /** The sources that an editor works with: those that it has open, and those in its folders. */
@@ -19,8 +19,8 @@ export function createProject(): Project {
 }
 
 /**
- * Reads the folders anew, but for hidden ones and `node_modules`. Returns false where they hold too many
- * files, and has read as many as may be.
+ * Rereads the folders, except hidden ones and `node_modules`. Returns false if it stopped at
+ * `projectFilesMax`.
  */
 export function readFolders(project: Project, folders: readonly string[], files: Files): boolean {
   project.closed.clear();
@@ -60,8 +60,8 @@ export function readFile(project: Project, file: string, files: Files): void {
 }
 
 /**
- * Returns a file with all that it imports, at any remove. Several files of a project may declare one
- * package, such as copies of a library in two examples: the nearest to the importing file is meant.
+ * Returns a file with its transitive imports. If several files declare a package, the one nearest to
+ * the importer wins.
  */
 export function programOf(project: Project, file: string): readonly Source[] {
   const declared = filesByPackage(project);
@@ -79,7 +79,7 @@ export function programOf(project: Project, file: string): readonly Source[] {
   return [...found.values()].map((it) => sourceOf(project, it));
 }
 
-/** Returns the program of a file together with every file whose program it is part of. */
+/** Returns a file with its imports, plus every file that depends on it. */
 export function programAround(project: Project, file: string): readonly Source[] {
   const sources = new Map(programOf(project, file).map((it) => [it.path, it]));
   const names = new Set([...sources.values()].map((it) => declaredName(it) ?? it.path));
@@ -123,7 +123,7 @@ function importsIn(text: string): readonly string[] {
   return [...text.matchAll(/^from[ \t]+([\w/]+)[ \t]+import\b/gm)].flatMap(([, it]) => it ?? []);
 }
 
-/** The file with which another shares the most folders, then the one with the shorter path. */
+/** Returns the candidate that shares the most folders with `from`; the shorter path breaks ties. */
 function nearestTo(from: string, candidates: readonly string[]): string | undefined {
   const shared = (file: string): number => {
     const [own, other] = [from.split("/"), file.split("/")];

@@ -19,7 +19,7 @@ type At = {
 };
 type Asked = { readonly path: string; readonly text: string; readonly offset: number };
 
-/** Answers what an editor asks about a place in a file. */
+/** Registers the handlers for hover, definition, references, rename, completion and formatting. */
 export function answerQuestions(connection: Connection, project: Project, library: Library): void {
   const asked = ({ textDocument, position }: At): Asked | undefined => {
     const file = pathOf(textDocument.uri);
@@ -85,7 +85,7 @@ export function answerQuestions(connection: Connection, project: Project, librar
   });
 }
 
-/** The program of the file that defines a name, with every file that may use it. */
+/** Returns the program of the file that defines a name, with every file that may use it. */
 function programWithUses(project: Project, { path: file, offset }: Asked): readonly Source[] {
   const place = definitionIn(programOf(project, file), file, offset);
   const around = programAround(project, place?.path ?? file);

@@ -46,7 +46,7 @@ export function serve(files: Files, version: string): void {
   connection.onInitialized(() => {
     readAll();
     const watchers = [{ globPattern: "**/*.bosatsu" }];
-    // An editor that cannot watch says no, and files are read anew when one is opened.
+    // An editor that cannot watch files refuses this. Changes are then seen when a file is opened.
     connection.client
       .register(DidChangeWatchedFilesNotification.type, { watchers })
       .catch(() => {});

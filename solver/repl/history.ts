@@ -2,7 +2,7 @@ import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { homedir } from "node:os";
 import path from "node:path";
 
-/** Where programs of a user keep what they remember. */
+/** Returns the path of the REPL's history, in the user's XDG state folder. */
 export function historyFile(): string {
   const folder = process.env["XDG_STATE_HOME"] ?? path.join(homedir(), ".local", "state");
   return path.join(folder, "yichus", "history");

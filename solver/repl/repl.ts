@@ -11,7 +11,7 @@ const welcome = `An expression is worked out, and a definition is kept: x = 1, d
 :type EXPRESSION says a type, :forget drops what was defined, :quit or Ctrl-D ends.
 `;
 
-/** Answers expressions as they are typed, in the midst of the last source that is given. */
+/** Runs the REPL. Expressions are evaluated in the scope of the last source given. */
 export async function repl(
   { paths }: { readonly paths: readonly string[] },
   world: World,
@@ -47,7 +47,7 @@ async function answerAll(start: Session, world: World): Promise<void> {
   lines.close();
 }
 
-/** Lines of a terminal, with those of earlier sessions at the arrow keys. */
+/** Opens the terminal for input, with the history of earlier sessions. */
 function typedLines(): Interface {
   const kept = historyFile();
   const lines = createInterface({
