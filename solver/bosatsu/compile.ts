@@ -19,14 +19,14 @@ export type CompileOptions = { readonly lints: "error" | "warn" };
 
 export type Compilation = {
   /**
-   * What has no errors of its own and needs nothing that has: imports first, and what the library
-   * has ahead. Of the library only what is needed.
+   * The packages without errors in themselves or their imports, in dependency order. The library
+   * packages that they need come first.
    */
   readonly packages: readonly CheckedPackage[];
   /** By package in the order of `packages`, then by place. Parse failures come first. */
   readonly problems: readonly Problem[];
   readonly failed: boolean;
-  /** Every text by its path, the library's too: what a problem points into. */
+  /** Every source text by path, including the library's, for showing problems. */
   readonly texts: ReadonlyMap<string, string>;
   /** By path: files with types as far as they could be found, also where there are errors. */
   readonly typed: ReadonlyMap<string, TypedFile>;
@@ -36,9 +36,8 @@ export type Compilation = {
 export type TypedFile = { readonly syntax: PackageSyntax; readonly checked: CheckedPackage };
 
 /**
- * The whole front end, in the order it runs. A phase sees only what the one before it made, and a
- * package only the packages that it imports. Predef is always there, and so are the packages of the
- * library that something imports, unless a source declares a package of the same name.
+ * Compiles Bosatsu sources: parses them, orders the packages, resolves names and checks. Adds Predef
+ * and every imported library package, unless a source declares a package of the same name.
  */
 export function compile(
   written: readonly Source[],
@@ -81,7 +80,7 @@ export function compile(
   };
 }
 
-/** What is known so far. `unsound` are packages whose faults were reported. */
+/** The results so far. `unsound` names the packages that have errors. */
 type State = {
   readonly resolved: Map<string, ResolvedPackage>;
   readonly checked: Map<string, CheckedPackage>;
@@ -90,7 +89,7 @@ type State = {
   readonly problems: Problem[];
 };
 
-/** A package joins the sound ones when nothing but lints was found in it. */
+/** Resolves and checks a package, and makes it importable if it has no errors. */
 function compilePackage(state: State, syntax: PackageSyntax): void {
   const name = syntax.name.text;
   if (isBlocked(state, syntax)) {
@@ -108,7 +107,7 @@ function compilePackage(state: State, syntax: PackageSyntax): void {
   state.checked.set(name, checked);
 }
 
-/** There may be more of them than a call takes arguments. */
+/** Appends one by one: spreading could exceed the limit on arguments. */
 function addProblems(state: State, problems: readonly Problem[]): void {
   for (const problem of problems) state.problems.push(problem);
 }
@@ -136,14 +135,17 @@ function throughPhases(state: State, syntax: PackageSyntax): Outcome {
   };
 }
 
-/** What could be read of a file has types too. Faults in it may come from what could not be read. */
+/**
+ * Infers types for the parsed part of a file with syntax errors. Drops its problems, which may be
+ * spurious.
+ */
 function typeReadPart(state: State, syntax: PackageSyntax): void {
   if (!syntax.imports.every((it) => state.checked.has(it.package.text))) return;
   const { checked } = withinStack(syntax, () => throughPhases(state, syntax));
   if (checked !== undefined) state.typed.set(syntax.path, { syntax, checked });
 }
 
-/** Lists and blocks may be of any length, but what nests too deeply is a fault, not a crash. */
+/** Runs `run`, and turns a stack overflow into a `NestedTooDeep` problem. */
 function withinStack({ path, name: { region } }: PackageSyntax, run: () => Outcome): Outcome {
   try {
     return run();
@@ -154,7 +156,10 @@ function withinStack({ path, name: { region } }: PackageSyntax, run: () => Outco
   }
 }
 
-/** Errors in an import stop a package; it says so once and adds no errors that follow from them. */
+/**
+ * Tells whether a package must be skipped because an import is missing or has errors, and reports the
+ * latter once.
+ */
 function isBlocked(state: State, { path, name, imports }: PackageSyntax): boolean {
   const needed = imports.map((it) => it.package);
   const missing = needed.filter(({ text }) => !state.checked.has(text));
@@ -174,7 +179,7 @@ function isAboutUnread(problem: Problem, unread: readonly string[]): boolean {
   return problem.code === "UnknownImportPackage" && unread.includes(problem.name);
 }
 
-/** Packages on a cycle. */
+/** Returns the packages that could not be ordered because of an import cycle. */
 function leftOut(
   all: readonly PackageSyntax[],
   ordered: readonly PackageSyntax[],
@@ -183,12 +188,12 @@ function leftOut(
   return all.map(({ name }) => name.text).filter((name) => !kept.has(name));
 }
 
-/** Of one compilation: nobody reads more, and an editor could not show them. */
+/** The most problems that one compilation reports. */
 export const problemsMax = 1000;
 
 /**
- * Where there are too many, the last one says how many are left out, at the place of the first error among
- * these. Where all of these are lints it is one itself.
+ * Cuts the list at `problemsMax` and adds an entry that counts the rest. That entry is a lint if all
+ * the rest are.
  */
 function notTooMany(problems: readonly Problem[]): readonly Problem[] {
   const left = problems.slice(problemsMax);
@@ -200,7 +205,7 @@ function notTooMany(problems: readonly Problem[]): readonly Problem[] {
   return [...problems.slice(0, problemsMax), { code, count: left.length, path, region }];
 }
 
-/** A top-level pattern is matched once for each of its names, and so is any fault in it. */
+/** Removes duplicates, which arise because a top-level pattern is matched once for each name it binds. */
 function withoutRepeats(problems: readonly Problem[]): readonly Problem[] {
   const seen = new Set<string>();
   return problems.filter(({ path, region, code }) => {

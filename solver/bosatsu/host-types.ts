@@ -4,8 +4,8 @@ import { shippedPackage } from "./shipped-library.ts";
 import type { CheckedPackage } from "./tree/checked.ts";
 
 /**
- * Externals, as `Package::name`, of packages that stand in the place of one of the library, and that
- * declare them with another type: the host would be given what it does not expect.
+ * Returns the externals, as `Package::name`, that a user's replacement of a library package declares
+ * with another type than the native implementation has.
  */
 export function unfitExternals(packages: readonly CheckedPackage[]): readonly string[] {
   const library = new Set(libraryNames());

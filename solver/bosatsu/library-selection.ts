@@ -8,13 +8,13 @@ import { predef } from "./tree/type.ts";
 export type LibrarySelection = {
   /** Names, imports first: packages that are the same for every program. */
   readonly asShipped: readonly string[];
-  /** Packages that need, at any remove, one that the program declares itself. */
+  /** Packages to compile anew, because they depend on one that the program replaces. */
   readonly changed: readonly PackageSyntax[];
 };
 
 /**
- * Predef, and what the given packages import, at any remove. A package that the program declares
- * itself takes the place of one of the library. `unread` are the names of packages that did not parse.
+ * Selects Predef and the library packages that `given` imports, transitively. A program's own package
+ * replaces a library package of the same name. `unread` names the packages that did not parse.
  */
 export function librarySelection(
   given: readonly PackageSyntax[],
@@ -34,7 +34,7 @@ export function librarySelection(
   return { asShipped, changed: needed.filter(isChanged).map(parsedLibrary) };
 }
 
-/** Packages whose types the evaluator and the solver know: a program cannot have others in their place. */
+/** Tells whether a package cannot be replaced, because the evaluator and the solver rely on its types. */
 export function isFixed(name: string): boolean {
   return name === predef || name.startsWith("Yichus/");
 }
@@ -43,7 +43,7 @@ function imported({ imports }: PackageSyntax): readonly string[] {
   return imports.map((each) => each.package.text);
 }
 
-/** The packages of the library among these and what they need, but for the replaced ones. */
+/** Returns the named library packages and their imports in dependency order, except replaced ones. */
 function importsFirst(names: readonly string[], replaced: ReadonlySet<string>): readonly string[] {
   const found = new Set<string>();
   const visit = (name: string): void => {
@@ -62,7 +62,7 @@ function sourcesByName(): ReadonlyMap<string, Source> {
   return byName;
 }
 
-/** The names of all packages of the library. */
+/** Returns the names of all packages of the library. */
 export function libraryNames(): readonly string[] {
   return [...sourcesByName().keys()];
 }
@@ -73,7 +73,7 @@ export function librarySource(name: string): Source {
   return source;
 }
 
-/** What a package of the library imports, read off its text: parsing costs more than all the rest. */
+/** Returns a library package's imports by scanning its text, which is much cheaper than parsing. */
 export function libraryImports(name: string): readonly string[] {
   const { text } = librarySource(name);
   const imports = [...text.matchAll(/^from[ \t]+([\w/]+)[ \t]+import\b/gm)];
@@ -88,7 +88,7 @@ export function parsedLibrary(name: string): PackageSyntax {
   return phase.product;
 }
 
-/** The name that a file seems to declare, even if it does not parse. */
+/** Returns the name that a file seems to declare, even if it does not parse. */
 export function declaredName({ text }: Source): string | undefined {
   return /^package[ \t]+([\w/]+)/m.exec(text)?.[1];
 }

@@ -2,7 +2,9 @@ import type { CheckedPackage, KindedType } from "./tree/checked.ts";
 import type { ResolvedPackage, TopLevel } from "./tree/core.ts";
 import type { Type } from "./tree/type.ts";
 
-/** What an interface leaves out, to be found when something needs it. */
+// Serializes checked packages, so that bundles can ship the library precompiled.
+
+/** Loads on demand what an interface leaves out. */
 export type PackageBody = {
   readonly values: () => readonly TopLevel[];
   readonly checked: () => CheckedPackage;
@@ -19,7 +21,7 @@ type Interface = {
   readonly valueTypes: readonly (readonly [string, Type])[];
 };
 
-/** What other packages need to know of a package, as JSON. */
+/** Serializes what importers need to know of a package. */
 export function encodeInterface({ resolved, types, valueTypes }: CheckedPackage): string {
   const { values: _, ...seen } = resolved;
   const kinds = seen.types.map(({ name }) => {
@@ -31,7 +33,7 @@ export function encodeInterface({ resolved, types, valueTypes }: CheckedPackage)
   return JSON.stringify(encoded);
 }
 
-/** A package of which only its interface is there so far. What `undefined` was is left out in JSON. */
+/** Restores a package from its interface. Its code and inner types are loaded on first access. */
 export function decodeInterface(text: string, body: PackageBody): CheckedPackage {
   // Made by `encodeInterface` from a value of this type.
   const { resolved: seen, kinds, valueTypes } = JSON.parse(text) as Interface;
@@ -61,18 +63,18 @@ export function decodeInterface(text: string, body: PackageBody): CheckedPackage
   };
 }
 
-/** Where what a package does stands beside the interfaces, which are known by the packages' names. */
+/** Returns the key of a package's code in `libraryInterfaces`. */
 export function valuesKey(name: string): string {
   return `values of ${name}`;
 }
 
 type Values = {
   readonly values: readonly TopLevel[];
-  /** The way to each number that JSON has no form for, and the number as a text. */
+  /** The path and the text of each number that JSON cannot represent. */
   readonly numbers: readonly { readonly way: readonly string[]; readonly text: string }[];
 };
 
-/** What a package does, as JSON. */
+/** Serializes a package's code. */
 export function encodeValues({ values }: ResolvedPackage): string {
   const encoded: Values = { values, numbers: [...numbersIn(values, [])] };
   return JSON.stringify(encoded, (_, value) => (typeof value === "bigint" ? null : value));
@@ -86,7 +88,10 @@ function* numbersIn(tree: unknown, way: readonly string[]): Generator<Values["nu
   for (const [key, value] of Object.entries(tree)) yield* numbersIn(value, [...way, key]);
 }
 
-/** Made by `encodeValues`. To look at every part for numbers would take longer than to read the text. */
+/**
+ * Reverses `encodeValues`. Patches numbers by path, since searching for them would cost more than
+ * parsing.
+ */
 export function decodeValues(encoded: string): readonly TopLevel[] {
   const { values, numbers } = JSON.parse(encoded) as Values;
   for (const { way, text } of numbers) {

@@ -6,12 +6,12 @@ import { resolve } from "./resolve/resolve.ts";
 import type { CheckedPackage } from "./tree/checked.ts";
 import type { ResolvedPackage } from "./tree/core.ts";
 
-// Packages of the library are the same for every program, and nothing is wrong with them: that is
-// known beforehand, so they are only resolved and typed, once, and as late as can be.
+// Loads the standard library. Its packages are known to be correct, so each is only resolved and typed,
+// once and on demand.
 
 const kept = new Map<string, CheckedPackage>();
 
-/** A package of the library. Where its interface is at hand, the rest waits until it is asked for. */
+/** Returns a library package. With a precompiled interface, its code is loaded lazily. */
 export function shippedPackage(name: string): CheckedPackage {
   const known = kept.get(name);
   if (known !== undefined) return known;
@@ -52,7 +52,7 @@ function typeShipped(resolved: ResolvedPackage): CheckedPackage {
   return phase.product;
 }
 
-/** All that a package imports, at any remove. */
+/** Returns a package's transitive imports. */
 function neededBy(name: string): readonly string[] {
   const found = new Set(libraryImports(name));
   for (const each of found) {

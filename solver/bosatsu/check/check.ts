@@ -15,8 +15,8 @@ import { kindDeclarations } from "./types/declarations.ts";
 import { kindOfParameters } from "./types/kind.ts";
 
 /**
- * All that can be wrong with a package whose names are known, in the order in which it is looked for.
- * `imports` has every package that was checked before, by name.
+ * Runs every check on a resolved package: types, totality, termination and lints. `imports` holds all
+ * packages checked before, by name.
  */
 export function check(resolved: ResolvedPackage, imports: Imports): Phase<CheckedPackage> {
   const { product, problems } = typed(resolved, imports);
@@ -39,10 +39,7 @@ export function check(resolved: ResolvedPackage, imports: Imports): Phase<Checke
   };
 }
 
-/**
- * The types only, for a package that is known to have nothing wrong with it. They are needed to check
- * others, and the rest is most of the work.
- */
+/** Infers only the types of a package that is known to be correct, and skips the slower checks. */
 export function checkTypes(resolved: ResolvedPackage, imports: Imports): Phase<CheckedPackage> {
   const { product, problems } = typed(resolved, imports);
   return problems.length > 0 ? { ok: false, problems } : { ok: true, product, problems };

@@ -8,7 +8,7 @@ import { freeVariables, substitute } from "../tree/substitute.ts";
 import type { BoundVariable, Type } from "../tree/type.ts";
 import { unapply } from "../tree/type.ts";
 
-/** What the package and those it can see declare. */
+/** Looks up the types and constructors that a package can see. */
 export type DeclaredTypes = {
   readonly type: (packageName: string, name: string) => TypeDeclaration | undefined;
   readonly constructor: (ref: ConstructorRef) => DeclaredConstructor | undefined;
@@ -47,7 +47,7 @@ export function qualified(packageName: string, name: string): string {
   return `${packageName}::${name}`;
 }
 
-/** A type seen as data: `vars` are the quantifiers around it, which every field inherits. */
+/** A declared type with its arguments. Every field inherits the quantifiers in `foralls`. */
 export type DataType = {
   readonly declaration: TypeDeclaration;
   readonly args: readonly Type[];
@@ -55,8 +55,8 @@ export type DataType = {
 };
 
 /**
- * The declaration behind a type, through outer quantifiers. The variables of an outer `exists` stay
- * free: nothing is known of them.
+ * Returns the declaration behind a type, through outer quantifiers. The variables of an outer `exists`
+ * stay free: nothing is known of them.
  */
 export function asDataType(declared: DeclaredTypes, type: Type): DataType | undefined {
   const foralls: BoundVariable[] = [];
@@ -72,9 +72,9 @@ export function asDataType(declared: DeclaredTypes, type: Type): DataType | unde
 }
 
 /**
- * The types of a constructor's fields when its type is applied to these arguments. A `forall` around
- * the whole goes to each field that mentions its variables: a value of `forall a. Option[a]` holds,
- * if anything, a `forall a. a`.
+ * Returns the types of a constructor's fields when its type is applied to these arguments. A `forall`
+ * around the whole goes to each field that mentions its variables: a value of `forall a. Option[a]`
+ * holds, if anything, a `forall a. a`.
  */
 export function fieldTypes(data: DataType, variant: ConstructorDeclaration): readonly Type[] {
   const given = new Map<string, Type>();
@@ -91,8 +91,7 @@ export function fieldTypes(data: DataType, variant: ConstructorDeclaration): rea
 }
 
 /**
- * One text for one type, up to nothing: bound names count. Equal texts mean equal types, so it may
- * serve as a key.
+ * Returns a map key for a type. Equal keys mean equal types; renaming a bound variable changes the key.
  */
 export function typeKey(type: Type): string {
   switch (type.tag) {

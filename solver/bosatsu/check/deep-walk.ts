@@ -1,7 +1,4 @@
-/**
- * A walk over a tree that must survive any depth: it yields the walks of the children, and `runWalk`
- * keeps the stack. What a walk finds goes into what it closes over.
- */
+/** A tree traversal that cannot overflow the stack: it yields its children's walks to `runWalk`. */
 export interface Walk extends Generator<Walk, void, void> {}
 
 /** Runs a walk and every walk it yields, each to its end before its parent goes on. */

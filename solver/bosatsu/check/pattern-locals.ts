@@ -1,13 +1,13 @@
 import type { CoreListItem, CorePattern, CoreStringPart, Local } from "../tree/core.ts";
 
-/** The names that a pattern binds, each once, from left to right. */
+/** Returns the names that a pattern binds, each once, from left to right. */
 export function localsOf(pattern: CorePattern): readonly Local[] {
   const found = new Map<number, Local>();
   for (const local of bindersOf(pattern)) if (!found.has(local.id)) found.set(local.id, local);
   return [...found.values()];
 }
 
-/** The same with repetitions: a union binds a name in each alternative. */
+/** Returns every binder, with repetitions: a union binds a name in each alternative. */
 function bindersOf(pattern: CorePattern): readonly Local[] {
   switch (pattern.tag) {
     case "wildcard":

@@ -3,9 +3,9 @@ import type { ListParts } from "./pattern-list.ts";
 import type { TextParts } from "./pattern-text.ts";
 
 /**
- * The patterns, in order, that a guard is asked for one after the other: one for each choice among
- * the alternatives of its unions. A union that binds nothing stays, for the guard would say the same
- * again; so does one in a sequence that is searched, where the first place found is final.
+ * Expands the unions of a pattern, so that a guard can be tried for each alternative in order. Keeps
+ * unions that bind nothing, where the guard would not change, and those in a searched sequence, where
+ * the first match is final.
  */
 export function alternativesOf(pattern: Pattern): readonly Pattern[] {
   switch (pattern.tag) {
@@ -25,12 +25,12 @@ export function alternativesOf(pattern: Pattern): readonly Pattern[] {
   }
 }
 
-/** Whether a sequence is only split at its front: there is one way for it to fit. */
+/** Tells whether a sequence pattern has at most one glob, at its end, and so matches in only one way. */
 export function isOpenEnded({ globs }: ListParts<unknown> | TextParts): boolean {
   return globs.length === 0 || (globs.length === 1 && globs[0]?.run.length === 0);
 }
 
-/** Every choice of one alternative each; the first pattern's changes last. */
+/** Returns every choice of one alternative each; the first pattern's changes last. */
 function choices(patterns: readonly Pattern[]): readonly (readonly Pattern[])[] {
   return patterns.reduce<readonly (readonly Pattern[])[]>(
     (chosen, pattern) => {

@@ -14,12 +14,12 @@ import {
 import { isSafe } from "./int.ts";
 import { leafOf, operandOf, read, stepOf } from "./operand.ts";
 
-/** Code that calls a function of the program, or one that is not known before it runs. */
+/** Returns code that calls a function of the program, or one that is not known before it runs. */
 export function applyCode(fn: Code, args: readonly Code[]): Code {
   return { tag: "apply", parts: [fn, ...args], run: applyRun(fn, args.map(operandOf)) };
 }
 
-/** Code in which the function that is running calls itself. It has captured what it has now. */
+/** Returns code in which the running function calls itself, reusing its captured values. */
 export function applySelfCode(fn: Code, lambda: Lambda, args: readonly Code[]): Code {
   const pass = passing(args.map(operandOf));
   const run: Run = (frame, captured) => {
@@ -44,7 +44,7 @@ function applyRun(fn: Code, args: readonly Operand[]): Run {
   return applyMany(of, args);
 }
 
-/** A top-level function stays what it is: once it is known, its code is entered at once. */
+/** Calls a top-level function of one argument, and caches its closure after the first call. */
 function enterOne(of: Operand, a: Operand): Run {
   const step = stepOf(a);
   if (step !== undefined) return enterStep(of, a, step);
@@ -63,7 +63,7 @@ function enterOne(of: Operand, a: Operand): Run {
   };
 }
 
-/** The same for an argument that is a variable and a number more or less, as in most recursions. */
+/** Specializes `enterOne` for an argument such as `n - 1`. */
 function enterStep(of: Operand, a: Operand, { slot, by }: Stepped): Run {
   let known: Closure["closure"] | undefined;
   return (frame, captured) => {

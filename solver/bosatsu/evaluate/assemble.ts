@@ -1,9 +1,8 @@
 import { asLimit } from "./limit.ts";
 
 /**
- * A text put together from parts that open into text and further parts. It keeps a stack of its own,
- * because values may be nested deeper than JavaScript's stack. Throws `EvaluationLimit` when it is longer
- * than a text can be.
+ * Builds a text by expanding parts into strings and further parts, without recursion, since values may
+ * nest deeply. Throws `EvaluationLimit` when the text exceeds the maximum string length.
  */
 export function assemble<Part extends object>(
   root: Part,

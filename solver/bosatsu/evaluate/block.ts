@@ -1,7 +1,7 @@
 import { type Code, type Run, type Step, simpleDepth } from "./code.ts";
 import { operandOf, read } from "./operand.ts";
 
-/** Bindings that are filled in order, then the value they lead to. */
+/** Returns code that evaluates bindings in order, then the body. */
 export function blockCode(steps: readonly Step[], body: Code): Code {
   const run = blockRun(steps, body);
   const depth = simpleDepth([body, ...steps.map(({ value }) => value)]);

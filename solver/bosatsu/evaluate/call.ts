@@ -15,7 +15,7 @@ import { fusedRun } from "./fused.ts";
 import { add, compare, equalInt, subtract } from "./int.ts";
 import { comparisonOf, leafOf, operandOf, read } from "./operand.ts";
 
-/** Code that calls a host's function. */
+/** Returns code that calls a host's function. */
 export function externalCode(fn: Fn, args: readonly Code[]): Code {
   const operands = args.map(operandOf);
   const code = combineCode(args, (values) => fn(...values), externalRun(fn, operands));
@@ -53,7 +53,7 @@ function externalRun(fn: Fn, args: readonly Operand[]): Run {
   return (frame, captured) => fn(...args.map((arg) => read(arg, frame, captured)));
 }
 
-/** Code that makes a value of a constructor with fields. */
+/** Returns code that makes a value of a constructor with fields. */
 export function constructCode(
   { index, siblings }: Pick<Constructor, "index" | "siblings">,
   args: readonly Code[],
@@ -91,7 +91,7 @@ function constructRun(index: number, fields: readonly Operand[]): Run {
   return (frame, captured) => [index, ...fields.map((field) => read(field, frame, captured))];
 }
 
-/** A constructor as a value: constant without fields, else a function of them. */
+/** Returns a constructor as a value: constant without fields, else a function of them. */
 export function constructorValue(index: number, arity: number): Value {
   if (arity === 0) return [index];
   return (...fields) => [index, ...fields];
@@ -99,7 +99,7 @@ export function constructorValue(index: number, arity: number): Value {
 
 export type ListPart = { readonly splice: boolean; readonly code: Code };
 
-/** A list literal; a splice at the end is not copied. */
+/** Returns code for a list literal; a splice at the end is not copied. */
 export function listCode(items: readonly ListPart[]): Code {
   if (items.length === 0) return constantCode(emptyList);
   const parts = items.map(({ code }) => code);
@@ -133,9 +133,9 @@ function joinItems(splices: readonly boolean[], values: readonly Value[]): Value
   return list;
 }
 
-/** Code that calls the running function again in place of returning to it. */
+/** Returns code for a self tail call, which overwrites the parameters and loops. */
 export function againCode(lambda: Lambda, slots: readonly number[], parts: readonly Code[]): Code {
-  // A parameter that is handed on as it is keeps its place.
+  // A parameter that is passed on unchanged needs no store.
   const changed = parts.flatMap((part, at) => {
     const slot = slots[at];
     if (slot === undefined || isSlot(part, slot)) return [];

@@ -16,8 +16,8 @@ import {
 import type { Meter } from "./meter.ts";
 
 /**
- * The code that makes a function of `lambda`, whose body has now been translated. What it captures is
- * copied, so that a later turn of a loop cannot change it.
+ * Returns code that creates a closure of `lambda`. Captured values are copied, so that a later
+ * iteration of a loop cannot change them.
  */
 export function functionCode(lambda: Lambda, body: Code, meter: Meter | undefined): Code {
   lambda.body = body;
@@ -36,12 +36,15 @@ export function functionCode(lambda: Lambda, body: Code, meter: Meter | undefine
     }
     return closure;
   };
-  // One function does for all when it depends on nothing around it.
+  // A closure that captures nothing can be shared.
   if (captures.every(({ from }) => from === "self")) return constantCode(run([], nothingCaptured));
   return { tag: "simple", run };
 }
 
-/** A JavaScript function of the lambda's arity. Up to two parameters it is written out, for speed. */
+/**
+ * Returns a JavaScript function of the lambda's arity. Up to two parameters it is written out, for
+ * speed.
+ */
 function close(lambda: Lambda, captured: Captured): Closure {
   const { enter } = lambda;
   const closure = { lambda, captured };
@@ -73,7 +76,7 @@ function close(lambda: Lambda, captured: Captured): Closure {
   }
 }
 
-/** How the lambda runs, once its body and what it captures are known. */
+/** Returns a lambda's entry point, with step counting, looping and a prologue where needed. */
 function entryOf(lambda: Lambda): Run {
   const turn = stepping(lambda.body.run, lambda.step);
   const body = lambda.loops ? looping(turn) : turn;
@@ -94,12 +97,12 @@ function stepping(body: Run, step: (() => void) | undefined): Run {
 }
 
 /**
- * How many turns of a loop share a frame. One that gets old costs the garbage collector work for each
- * new value that is put into it.
+ * A loop copies its frame after this many iterations, because writes into an old object cost the
+ * garbage collector extra work.
  */
 const turnsMax = 1024;
 
-/** A call of itself in tail position comes back here as `again`, with the frame filled anew. */
+/** Repeats the body for as long as it returns `again`, which marks a self tail call. */
 function looping(body: Run): Run {
   return (first, captured) => {
     let frame = first;

@@ -8,13 +8,13 @@ import type { Fn, Value } from "../tree/value.ts";
 /** The variables of one call, by slot. Slots above the parameters are filled as bindings are met. */
 export type Frame = (Value | undefined)[];
 
-/** What a function took along from around it when it was made. Complete before it can be called. */
+/** The values that a closure captured when it was created. */
 export type Captured = readonly Value[];
 
 export type Run = (frame: Frame, captured: Captured) => Value;
 
 export type Code =
-  /** Cannot get deep: it calls nothing that was written in Bosatsu, and has few parts inside parts. */
+  /** Needs little stack: it calls no Bosatsu function, and nests only to a bounded depth. */
   | ({
       readonly tag: "simple";
       readonly run: Run;
@@ -54,7 +54,7 @@ export type Code =
       readonly run: Run;
     } & Known);
 
-/** What is known of the value beyond what `run` gives, for those who can do without the value. */
+/** Static facts about a value, which let a match branch without building it. */
 export type Known = {
   /** Present when the value is the order of two Ints. */
   readonly comparison?: Comparison;
@@ -71,7 +71,7 @@ export type Leaf =
   | { readonly from: "cell"; readonly cell: Cell }
   | { readonly from: "sum"; readonly sum: Sum };
 
-/** What is in a slot, and once more, or less, what is in another one or a number. */
+/** A slot plus or minus another slot or a constant. */
 export type Sum = {
   readonly slot: number;
   /** -1 when it is `amount` that is added. */
@@ -81,8 +81,8 @@ export type Sum = {
 };
 
 /**
- * Parts of code as the code around them sees them. A leaf is read where it is needed, for calling a
- * function through a variable costs several times as much as reading one.
+ * A subexpression prepared for `read`, which evaluates leaves inline: an indirect call costs several
+ * times as much.
  */
 export type Operand = {
   readonly kind: 0 | 1 | 2 | 3 | 4 | 5;
@@ -94,16 +94,16 @@ export type Operand = {
   readonly run: Run;
 };
 
-/** The two Ints whose order a code finds. */
+/** The two Ints that a code compares. */
 export type Comparison = {
   readonly left: Operand;
   readonly right: Operand;
-  /** When the left one is in a slot and the right one a number: both, so that nothing has to be asked. */
+  /** The fast path for comparing a slot with the constant `amount`; -1 otherwise. */
   readonly slot: number;
   readonly amount: number;
 };
 
-/** What a condition asks: the order of two Ints where it is that, else any code. */
+/** A condition: a comparison of two Ints with its result for each order, or else any code. */
 export type Test = {
   readonly comparison: Comparison | undefined;
   readonly onLess: boolean;
@@ -122,12 +122,12 @@ export type Branch = {
   readonly body: Code;
 };
 
-/** Whether a value has the pattern's form. Fills the pattern's slots on the way. */
+/** Tells whether a value matches a pattern, and fills the pattern's slots. */
 export type Match = (value: Value, frame: Frame) => boolean;
 
 /**
- * The next way in which a value has the pattern's form, after `last`; the first one when that is
- * `undefined`. Fills the slots. The result, a place in the value, is what `last` takes.
+ * Finds the next match after position `last`, or the first for `undefined`. Fills the slots and returns
+ * the new position.
  */
 export type Search = (value: Value, frame: Frame, last: Value | undefined) => Value | undefined;
 
@@ -153,7 +153,7 @@ export type Capture =
   | { readonly from: "slot" | "captured"; readonly index: number }
   | { readonly from: "self" };
 
-/** A top-level value, worked out at its first use. */
+/** A top-level value, evaluated on first use. */
 export type Cell = {
   readonly package: string;
   readonly name: string;
@@ -172,10 +172,10 @@ export const again: Value = { opaque: "again" };
 
 export const nothingCaptured: Captured = [];
 
-/** Parts that are nested more deeply are left to the machine, where JavaScript's stack does not do. */
+/** Deeper code is not `simple`, so that the machine can run it when JavaScript's stack is too small. */
 const simpleDepthMax = 200;
 
-/** The depth of what is made of these parts, when it is simple. */
+/** Returns the depth of code made of these parts, or `undefined` if it is not simple. */
 export function simpleDepth(parts: readonly Code[]): number | undefined {
   let depth = 0;
   for (const part of parts) {
@@ -214,7 +214,7 @@ export function isClosure(fn: Fn): fn is Closure {
   return "closure" in fn;
 }
 
-/** A frame of at least `size` empty slots. Written out, so that it is made at once. */
+/** Returns a frame of at least `size` empty slots. Array literals are the fastest way to allocate one. */
 export function newFrame(size: number): Frame {
   if (size <= 2) return [undefined, undefined];
   if (size <= 4) return [undefined, undefined, undefined, undefined];
@@ -232,7 +232,7 @@ function wideFrame(size: number): Frame {
   return frame;
 }
 
-/** A frame of at least `size` slots that begins with the arguments. */
+/** Returns a frame of at least `size` slots that begins with the arguments. */
 export function frameOf(size: number, args: readonly Value[]): Frame {
   const frame = newFrame(size);
   for (const [at, arg] of args.entries()) frame[at] = arg;

@@ -2,7 +2,7 @@ import type { CheckedPackage } from "../tree/checked.ts";
 import type { ConstructorRef } from "../tree/core.ts";
 import { predef } from "../tree/type.ts";
 
-/** What running needs to know of a constructor. */
+/** The run-time representation of a constructor. */
 export type Constructor = {
   readonly index: number;
   readonly arity: number;

@@ -1,5 +1,7 @@
 import { cons, type Data, emptyList, type Value } from "../tree/value.ts";
 
+// Reads and builds run-time data and lists. Data is an array: the constructor's index, then the fields.
+
 export function isData(value: Value): value is Data {
   return Array.isArray(value);
 }
@@ -9,14 +11,14 @@ export function dataOf(value: Value): Data {
   return value;
 }
 
-/** Field `at` of data, counted from 1. */
+/** Returns field `at` of data, counted from 1. */
 export function fieldOf(data: Data, at: number): Value {
   const field = data[at];
   if (field === undefined) throw new Error(`data of ${data.length - 1} fields has no field ${at}`);
   return field;
 }
 
-/** The list from its cell `list` up to, and without, its cell `end`, followed by `after`. */
+/** Copies a list up to the cell `end`, exclusive, and appends `after`. */
 export function prefix(list: Value, end: Value, after: Value): Value {
   const items: Value[] = [];
   for (let cell = dataOf(list); cell !== end; cell = dataOf(fieldOf(cell, 2))) {
@@ -25,7 +27,7 @@ export function prefix(list: Value, end: Value, after: Value): Value {
   return listOf(items, after);
 }
 
-/** A Bosatsu list of the items, followed by the list `after`. */
+/** Returns a Bosatsu list of the items, followed by the list `after`. */
 export function listOf(items: readonly Value[], after: Value = emptyList): Value {
   let list = after;
   for (let at = items.length - 1; at >= 0; at -= 1) {

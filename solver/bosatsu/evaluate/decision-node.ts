@@ -3,7 +3,7 @@ import type { Code, Comparison, Frame, Match, Operand, Search, Test } from "./co
 import { dataOf } from "./data.ts";
 import { holds, operandOf, orderOf, read, runOperand, slotOperand, testOf } from "./operand.ts";
 
-/** The nodes of decision trees. */
+/** The executable nodes from which `decision.ts` builds the decision tree of a match. */
 
 /** A field, counted from 1, and the slot that it goes to. */
 export type Load = { readonly at: number; readonly slot: number };
@@ -13,11 +13,11 @@ export type Move = { readonly from: number; readonly to: number };
 /** What to do with the values of one constructor. */
 export type Case = { readonly loads: readonly Load[]; readonly next: Operand };
 
-/** The value that decides, and a slot to keep it in when it has none but needs one. */
+/** The value that a node branches on, and the slot to store it in if later code needs it. */
 export type Subject = {
   readonly on: Operand;
   readonly keep?: number | undefined;
-  /** Asked in place of a Bool that is not kept. */
+  /** Tested directly when the Bool itself is not needed. */
   readonly condition?: Test | undefined;
 };
 
@@ -48,7 +48,9 @@ function move(moves: readonly Move[], frame: Frame): void {
   for (const { from, to } of moves) frame[to] = frame[from];
 }
 
-/** Asks the guard for one solution after the other of what is in the slot. */
+/**
+ * A pattern that can match the value in `slot` in several ways, each of which is offered to the guard.
+ */
 export type Searched = { readonly slot: number; readonly next: Search };
 
 export function searchNode(
@@ -84,7 +86,7 @@ export function testNode(
   );
 }
 
-/** Tries one after the other; each gets what it is to give when it does not apply. */
+/** Tries subtrees in order until one returns something other than `pending`. */
 export function untilOne(
   waysFor: (pending: Operand) => readonly Operand[],
   fail: Operand,

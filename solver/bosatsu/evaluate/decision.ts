@@ -19,9 +19,8 @@ import { slotOperand } from "./operand.ts";
 import { isIrrefutable, matchOf, type Pattern } from "./pattern.ts";
 
 /**
- * Matches as decision trees: what a value is made of is looked at once, from left to right, and each
- * finding leaves only the branches that it allows. Parts of the value that are looked at again have
- * slots of their own.
+ * Compiles matches to decision trees. Each part of the value is tested once, from left to right, and
+ * each result keeps only the branches that it allows. Parts that are needed again are stored in slots.
  */
 
 /** A branch as far as it has been decided. */
@@ -40,13 +39,13 @@ export type Column = { readonly slot: number; readonly pattern: Pattern };
 /** `fresh` gives a slot that nothing else uses until a branch has been chosen. */
 export type Plan = { readonly fresh: () => number; nodes: number };
 
-/** Branches that nothing tells apart at once are gone through by a loop when they are more. */
+/** Longer chains of sequential tests are split into chunks and run by a loop. */
 const chainMax = 32;
 
 /** A tree may repeat branches. When it has this many nodes, patterns are tested as wholes. */
 const nodesMax = 500;
 
-/** What to do with the rows, in order; `fail` when none fits. */
+/** Builds the tree that takes the first matching row, or `fail` if none matches. */
 export function decide(rows: readonly Row[], fail: Operand, plan: Plan): Operand {
   plan.nodes += 1;
   const [row] = rows;
@@ -84,7 +83,7 @@ function inChunks(rows: readonly Row[], fail: Operand, plan: Plan): Operand {
 type Key = number | bigint | string | boolean;
 type Keyed = Extract<Pattern, { readonly tag: "tagged" | "boolean" | "literal" }>;
 
-/** The patterns of one constructor or literal each that the pattern consists of. */
+/** Returns a pattern's alternatives if each is a constructor or a literal. */
 export function keysOf(pattern: Pattern): readonly Keyed[] | undefined {
   if (pattern.tag === "tagged" || pattern.tag === "boolean" || pattern.tag === "literal") {
     return [pattern];
@@ -102,7 +101,7 @@ export function keysOf(pattern: Pattern): readonly Keyed[] | undefined {
 /** What to decide on, and what to do when no row fits. */
 type Choice = { readonly column: Column; readonly fail: Operand; readonly plan: Plan };
 
-/** Decides by the constructor, truth or literal that the subject has. */
+/** Builds a node that switches on the subject's constructor or literal value. */
 export function switched(rows: readonly Row[], subject: Subject, choice: Choice): Operand {
   const { groups, caseOf, other } = casesOf(rows, choice);
   const [kind] = keysOf(choice.column.pattern) ?? [];
@@ -119,7 +118,7 @@ export function switched(rows: readonly Row[], subject: Subject, choice: Choice)
   return literalNode(subject, table, other().next);
 }
 
-/** What each order of two Ints leads to, where patterns ask for a Comparison. */
+/** Builds the subtrees for `LT`, `EQ` and `GT`. */
 export function ordered(rows: readonly Row[], choice: Choice): Orders {
   const { caseOf } = casesOf(rows, choice);
   return { onLess: caseOf(0).next, onEqual: caseOf(1).next, onGreater: caseOf(2).next };
@@ -141,7 +140,7 @@ function casesOf(rows: readonly Row[], { column, fail, plan }: Choice) {
   return { groups, caseOf, other };
 }
 
-/** Whether the value itself is used after its constructor is known. */
+/** Tells whether the value itself is used after its constructor is known. */
 export function isKept(rows: readonly Row[], slot: number): boolean {
   return rows.some(
     ({ columns, moves, search }) =>
@@ -153,7 +152,7 @@ export function isKept(rows: readonly Row[], slot: number): boolean {
 
 type Group = { readonly row: Row; readonly pattern: Keyed | undefined }[];
 
-/** The rows that each key allows, and those that any other allows. */
+/** Groups rows by constructor or literal. `open` holds those that apply to any. */
 function grouped(
   rows: readonly Row[],
   slot: number,
@@ -185,7 +184,7 @@ function groupOf(groups: Map<Key, Group>, pattern: Keyed, open: readonly Row[]):
   return group;
 }
 
-/** Nothing gets past a row that is sure. */
+/** Adds a row, unless the previous one always matches. */
 function addTo(group: Group, member: Group[number]): void {
   const last = group.at(-1);
   const isLast = last !== undefined && isSure(last.row) && fieldsOf(last).every(isIrrefutable);
@@ -196,7 +195,7 @@ function fieldsOf({ pattern }: Group[number]): readonly Pattern[] {
   return pattern?.tag === "tagged" ? pattern.fields : [];
 }
 
-/** The fields of the constructor become columns. */
+/** Turns the fields of a group's constructor into columns. */
 function opened(
   group: Group,
   plan: Plan,
@@ -223,7 +222,7 @@ function isAsked(pattern: Pattern | undefined): pattern is Pattern {
   return pattern !== undefined && pattern.tag !== "any";
 }
 
-/** Whether the names of the first row may be filled before it is sure: the others use no slots. */
+/** Tells whether the first row's names may be bound early, because the other rows use no slots. */
 function isOnly(group: Group): boolean {
   return group
     .slice(1)
@@ -233,7 +232,7 @@ function isOnly(group: Group): boolean {
     );
 }
 
-/** The row with further columns ahead. What takes everything only moves a value, or nothing. */
+/** Prepends columns to a row. Names become moves, and wildcards disappear. */
 export function withColumns(row: Row, columns: readonly Column[]): Row {
   const tested: Column[] = [];
   const moves: Move[] = [];

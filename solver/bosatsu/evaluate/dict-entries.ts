@@ -10,9 +10,8 @@ import {
 } from "./versions.ts";
 
 /**
- * The entries of a dictionary whose keys have an order that the host knows. Each key has a number, and the
- * entries are kept by these: to find or change one takes one look at the key, where a search tree
- * compares it with one key a level.
+ * The native storage of a Dict with String or Int keys: a hash map from keys to numbers, and a
+ * persistent array of values. Access takes one lookup, where a search tree compares once per level.
  */
 export type Entries = Opaque & {
   readonly opaque: "entries of a Dict";
@@ -20,20 +19,20 @@ export type Entries = Opaque & {
   readonly values: Version;
 };
 
-/** Below, at or above zero. */
+/** A comparator: returns a negative number, zero or a positive number. */
 export type KeyOrder = (left: Value, right: Value) => number;
 
 /**
- * The numbers of the keys, by when each first came. Dictionaries made from each other share one, which
- * only grows: to give a key a number that it had not changes nothing that a program could see.
+ * Numbers keys in order of first insertion. Derived dictionaries share one numbering, which only grows;
+ * programs cannot observe it.
  */
 type Numbering = {
   readonly order: KeyOrder;
   readonly numbers: Map<Value, number>;
   readonly keys: Value[];
-  /** So many keys may be numbered before somebody looks how many of them are still there. */
+  /** At this many keys, `renumbered` checks how many are still in use. */
   limit: number;
-  /** The place of each number in the order of the keys, as long as no key has come since. */
+  /** The sorted position of each key, valid until a key is added. */
   ranks: readonly number[];
 };
 
@@ -44,9 +43,9 @@ export function noEntries(order: KeyOrder): Entries {
   return entriesOf(numbering, noValues());
 }
 
-/** Takes many entries one after the other, without a copy on the way. */
+/** Returns a builder that adds many entries without copying. */
 export function gatherEntries(order: KeyOrder): {
-  /** Tells whether the key was not there yet; else it keeps its value. */
+  /** Adds an entry and returns true, or returns false if the key is present. */
   readonly add: (key: Value, value: Value) => boolean;
   /** The entries so far; nothing may be added afterwards. */
   readonly gathered: () => Entries;
@@ -100,7 +99,7 @@ export function withoutEntry(entries: Entries, key: Value): Entries {
   return entriesOf(numbering, withValue(values, number, undefined));
 }
 
-/** The same entries. Where most numbers are those of keys that went, they get new ones, so that none is kept for ever. */
+/** Renumbers the entries if most numbered keys were removed, so that those can be freed. */
 function renumbered(entries: Entries): Entries {
   const { numbering, values } = entries;
   numbering.limit *= 2;
@@ -121,7 +120,7 @@ export function countOf({ values }: Entries): number {
   return count;
 }
 
-/** All entries, in the order of the keys. */
+/** Returns all entries, in the order of the keys. */
 export function inOrder({ numbering, values }: Entries): readonly (readonly [key: Value, Value])[] {
   const ranks = ranksOf(numbering);
   const ranked = ranks.map((): readonly [Value, Value] | undefined => undefined);
@@ -145,7 +144,7 @@ function ranksOf(numbering: Numbering): readonly number[] {
   return numbering.ranks;
 }
 
-/** Whether both have the same keys, and under each of them what `isSame` takes for the same. */
+/** Tells whether both have the same keys, with values that are equal by `isSame`. */
 export function isSameEntries(
   left: Entries,
   right: Entries,
@@ -165,8 +164,8 @@ export function isSameEntries(
 }
 
 /**
- * The keys whose values are not the same object in both, with the value after. `undefined` where the two
- * were not made from each other.
+ * Returns the keys whose values are not identical, each with its new value. Returns `undefined` unless
+ * both share a numbering.
  */
 export function changesBetween(
   before: Entries,

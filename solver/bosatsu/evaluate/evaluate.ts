@@ -19,11 +19,11 @@ import {
   translate,
 } from "./translate.ts";
 
-/** The values of a program. Asking twice gives the same. Throws `EvaluationLimit`. */
+/** A program that is ready to run. Both functions may throw `EvaluationLimit`. */
 export type Evaluation = {
-  /** A top-level value by its unique name. It is worked out at the first use, with what it needs. */
+  /** Returns a top-level value by its unique name, evaluating it on first use. */
   readonly value: (packageName: string, name: string) => Value;
-  /** The result of a function. Use it in place of a plain call: that one can overflow the stack. */
+  /** Calls a function. Unlike a direct call, this survives deep recursion. */
   readonly call: (fn: Fn, ...args: readonly Value[]) => Value;
 };
 
@@ -75,10 +75,7 @@ export function evaluate(
   };
 }
 
-/**
- * The same, but always on the machine's own stack: slower, and for what is known to get deep better
- * than to try JavaScript's stack first.
- */
+/** Works like `evaluate`, but always runs on the machine's stack and never tries JavaScript's first. */
 export function evaluateDeep(
   packages: readonly CheckedPackage[],
   externals: Externals,
@@ -140,7 +137,7 @@ function refuseMissing(packages: readonly CheckedPackage[], externals: Externals
   if (missing.length > 0) throw new Error(`the host supplies no ${missing.join(", ")}`);
 }
 
-/** What the packages declare as external and the host does not supply, as `Package::name`. */
+/** Returns the declared externals that the host does not supply, as `Package::name`. */
 export function missingExternals(
   packages: readonly CheckedPackage[],
   externals: Externals,
@@ -158,7 +155,7 @@ type Home = {
   readonly package: CheckedPackage["resolved"];
 };
 
-/** A value that only gives another name to one above stands for the same thing. */
+/** Returns the entry of a top-level value. An alias shares the entry of its original. */
 function globalOf(value: TopLevel, home: Home): Entry | undefined {
   const { program, externals } = home;
   if (value.tag === "external") {
@@ -196,7 +193,7 @@ function surroundingsOf({ program, package: { path } }: Home): Surroundings {
 type Where = { readonly home: Home; readonly surroundings: Surroundings };
 type Defined = Extract<TopLevel, { tag: "value" }>;
 
-/** Looked at when the first call is translated. */
+/** Returns a function that decides on first use whether a value can be inlined. */
 function inlining(value: Defined, { home, surroundings }: Where): () => Inlined | undefined {
   let known: { readonly inlined: Inlined | undefined } | undefined;
   return () => {
@@ -222,7 +219,10 @@ function newCell(value: Defined, { home, surroundings }: Where): Cell {
   };
 }
 
-/** Making a function runs nothing, so that a mention of one cannot get deep. */
+/**
+ * Returns code that reads a top-level value. For a function that is simple, since creating one runs
+ * nothing.
+ */
 function cellCode(cell: Cell, isFunction: boolean): Code {
   const run = () => cell.value ?? force(cell);
   if (!isFunction) return { tag: "global", cell, run };
@@ -237,7 +237,7 @@ function force(cell: Cell): Value {
   return value;
 }
 
-/** A function of Predef that the host does faster itself. */
+/** Returns the faster native version of a Predef function, if there is one. */
 function nativeIn({ package: home, name }: Cell, made: Value): Value | undefined {
   return home === predef && typeof made === "function" ? nativeDict(name, made) : undefined;
 }
@@ -261,20 +261,19 @@ function entryValue(entry: Entry, forceCell: (cell: Cell) => Value): Value {
 type Limits = {
   readonly begin: () => void;
   readonly end: () => void;
-  /** After JavaScript's stack has overflowed: the same from the start on the machine's. */
+  /** Starts over on the machine's stack after a stack overflow, and rethrows anything else. */
   readonly again: (thrown: unknown, deep: () => Value) => Value;
   readonly asThrown: (thrown: unknown) => unknown;
 };
 
 /**
- * Runs on JavaScript's stack, and from the start again on the machine's when that one overflows. A
- * host may ask for values while it serves a run: when even the machine finds no stack left there, it
- * is the outer run that has to start again. A run that nothing goes wrong with makes no closure for
- * it: hosts call small functions very often.
+ * Tracks nested runs, since a host function may evaluate further values. If even the machine overflows
+ * in a nested run, the outer run must start over. A successful run allocates no closure here, because
+ * hosts call small functions very often.
  */
 function limiter(meter: Meter | undefined): Limits {
   let running = 0;
-  // What a host asks for during a run belongs to that run.
+  // The steps of a nested run count toward the outer one.
   const restart = () => {
     if (running === 1) meter?.restart();
   };

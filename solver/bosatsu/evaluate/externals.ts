@@ -9,8 +9,8 @@ import { progExternals } from "./hosts/prog.ts";
 import { predefExternals } from "./predef.ts";
 
 /**
- * What the language's own packages leave to their host, Predef among them. `trace` gets one line for
- * each value that a program traces.
+ * Returns the native implementations for Predef and the standard library. `trace` receives one line for
+ * each traced value.
  */
 export function libraryExternals(trace: (line: string) => void): Externals {
   return new Map([

@@ -1,7 +1,7 @@
 import type { Expr, TopLevel } from "../tree/core.ts";
 import { expressionsIn } from "../tree/expr-children.ts";
 
-/** A top-level function that is short enough to stand where it is called. */
+/** A top-level function that is short enough to inline. */
 export type Inlinable = {
   readonly lambda: Extract<Expr, { readonly tag: "lambda" }>;
   /** How many expressions it is made of. */
@@ -11,13 +11,13 @@ export type Inlinable = {
 /** Calls of a longer function stay calls. */
 const sizeMax = 48;
 
-/** How many expressions one top-level value may take over from others, all together. */
+/** The most expressions that are inlined into one top-level value. */
 export const inlinedMax = 600;
 
 /** A frame with more slots than this costs more to make than the calls that it saves. */
 export const slotsMax = 16;
 
-/** `undefined` for what calls itself, is too long, or is no function. */
+/** Returns a value's lambda if it can be inlined: it must be short and not recursive. */
 export function inlinable(value: TopLevel): Inlinable | undefined {
   if (value.tag === "external" || value.recursive) return undefined;
   const lambda = unwrap(value.value);

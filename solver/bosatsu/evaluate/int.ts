@@ -12,7 +12,7 @@ export const less: Data = [0];
 export const equal: Data = [1];
 export const greater: Data = [2];
 
-/** The one form of a number. */
+/** Returns the canonical form of an integer. */
 export function fromBigInt(value: bigint): Int {
   return value >= BigInt(Number.MIN_SAFE_INTEGER) && value <= BigInt(Number.MAX_SAFE_INTEGER)
     ? Number(value)
@@ -25,7 +25,10 @@ export function toBigInt(value: Value): bigint {
   throw new Error(`not an Int: ${String(value)}`);
 }
 
-/** Whether a whole number is exact: what was rounded lies beyond. Faster than the question for any number. */
+/**
+ * Tells whether a whole number is exact. Faster than `Number.isSafeInteger`, which also tests
+ * wholeness.
+ */
 export function isSafe(whole: number): boolean {
   return whole <= Number.MAX_SAFE_INTEGER && whole >= Number.MIN_SAFE_INTEGER;
 }
@@ -108,7 +111,7 @@ export function greatestCommonDivisor(left: Value, right: Value): Value {
   return a;
 }
 
-/** By `places` binary places; to the right when negative. */
+/** Shifts left by `places` binary places; to the right when negative. */
 export function shiftLeft(value: Value, places: Value): Value {
   if (typeof value === "number" && typeof places === "number" && places >= 0) {
     const shifted = value * 2 ** places;
@@ -150,14 +153,14 @@ export function bitNot(value: Value): Value {
   return subtract(-1, value);
 }
 
-/** How many bits differ from the sign bit. */
+/** Counts how many bits differ from the sign bit. */
 export function populationCount(value: Value): Value {
   const exact = toBigInt(value);
   const bits = (exact < 0n ? ~exact : exact).toString(2);
   return bits.length - bits.replaceAll("1", "").length;
 }
 
-/** Decimal digits after an optional sign, nothing else. */
+/** Parses decimal digits after an optional sign, nothing else. */
 export function fromText(text: string): Value {
   return /^[+-]?[0-9]+$/.test(text) ? some(fromBigInt(BigInt(text))) : none;
 }

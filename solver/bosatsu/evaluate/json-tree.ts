@@ -1,6 +1,6 @@
 /**
- * JSON in which nothing is lost: an integer is a bigint, any other number a double; an object is a map,
- * so that no key is special and keys stay in order. What reads the text is not this folder's business.
+ * Parsed JSON without loss: integers are bigints and other numbers doubles. Objects are maps, so no key
+ * is special and keys stay in order.
  */
 export type JsonTree =
   | string
@@ -11,7 +11,7 @@ export type JsonTree =
   | readonly JsonTree[]
   | ReadonlyMap<string, JsonTree>;
 
-/** What is wrong with one place. `pointer` is RFC 6901, into the whole that was given. */
+/** A mismatch between JSON and a Bosatsu type, at an RFC 6901 pointer. */
 export type JsonProblem = {
   readonly code: "wrong type" | "missing field" | "unknown field" | "no JSON form";
   readonly pointer: string;
@@ -19,7 +19,7 @@ export type JsonProblem = {
   readonly message: string;
 };
 
-/** The pointer one step further. */
+/** Appends one key or index to a JSON pointer. */
 export function below(pointer: string, step: string | number): string {
   return `${pointer}/${String(step).replaceAll("~", "~0").replaceAll("/", "~1")}`;
 }
@@ -28,7 +28,7 @@ export function isTreeArray(json: JsonTree): json is readonly JsonTree[] {
   return Array.isArray(json);
 }
 
-/** What a person calls a piece of JSON. */
+/** Names the type of a JSON value, for messages. */
 export function kindOf(json: JsonTree): string {
   if (json === null) return "null";
   if (isTreeArray(json)) return "an array";

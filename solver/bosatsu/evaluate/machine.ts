@@ -14,11 +14,10 @@ import {
 import { EvaluationLimit } from "./limit.ts";
 import { isResumable } from "./resumable.ts";
 
-/**
- * Runs code on a stack of its own, which may grow far beyond JavaScript's, and in which a call in
- * tail position leaves nothing behind. Slower than letting the code run itself, so it is for what has
- * overflowed. Code that is `simple` still runs itself: it cannot get deep.
- */
+// The fallback interpreter for code that overflows JavaScript's stack. It keeps an explicit stack and
+// eliminates tail calls, but is slower. `simple` code still runs directly.
+
+/** Evaluates a top-level value on the machine. */
 
 export function forceDeep(cell: Cell, tasksMax: number): Value {
   const machine = newMachine(tasksMax);
@@ -34,7 +33,7 @@ export function callDeep(fn: Fn, args: readonly Value[], tasksMax: number): Valu
 
 type Coded<Tag> = Extract<Code, { tag: Tag }>;
 
-/** What is left to do with the value of some part of a code. */
+/** A continuation: what to do with the value being computed. */
 type Task =
   | { readonly tag: "store"; readonly cell: Cell }
   | PartsTask
@@ -193,7 +192,7 @@ function call(machine: Machine, fn: Fn, args: readonly Value[]): void {
   }
 }
 
-/** A host's function either has its result or waits for that of a call. */
+/** Returns a native function's result, or makes the call that it waits for. */
 function hostStep(machine: Machine, task: Task, step: IteratorResult<PendingCall, Value>): void {
   if (step.done === true) {
     give(machine, step.value);
@@ -203,7 +202,7 @@ function hostStep(machine: Machine, task: Task, step: IteratorResult<PendingCall
   }
 }
 
-/** Works out the parts that are left, then what they are for. */
+/** Evaluates the remaining operands, then applies or combines them. */
 function parts(machine: Machine, task: PartsTask): void {
   const { code, frame, captured, done } = task;
   const deep = fillSimple(task);
@@ -223,7 +222,7 @@ function parts(machine: Machine, task: PartsTask): void {
   }
 }
 
-/** Fills in parts up to the first that may get deep, which is the result. */
+/** Evaluates simple operands, and returns the first that is not simple. */
 function fillSimple({ code, frame, captured, done }: PartsTask): Code | undefined {
   for (let part = code.parts[done.length]; part; part = code.parts[done.length]) {
     if (part.tag !== "simple") return part;
@@ -282,7 +281,7 @@ function afterGuard(machine: Machine, task: GuardTask): void {
   }
 }
 
-/** Whether the branch at hand has a solution, or one more. */
+/** Tells whether the current branch's pattern matches, or matches in one more way. */
 function fits(task: GuardTask): boolean {
   const { search, match } = branchAt(task);
   if (search === undefined) return match(task.value, task.frame);
@@ -290,7 +289,7 @@ function fits(task: GuardTask): boolean {
   return task.found !== undefined;
 }
 
-/** After a guard that said no: a search goes on, anything else goes to the next branch. */
+/** Moves to the next branch after a failed guard, unless the pattern is still searching. */
 function passOver(task: GuardTask): void {
   if (branchAt(task).search === undefined) task.at += 1;
 }

@@ -34,8 +34,8 @@ export type SourceBranch = {
 };
 
 /**
- * The code of a match: a decision tree to run, and the branches one by one for the machine. `fresh`
- * gives a slot that neither the patterns nor the guards use.
+ * Returns the code of a match: a decision tree to run, and the branches one by one for the machine.
+ * `fresh` gives a slot that neither the patterns nor the guards use.
  */
 export function matchCode(
   scrutinee: Code,
@@ -64,7 +64,7 @@ function branchOf({ pattern, guard, body }: SourceBranch): Branch {
   return { match: matchOf(pattern), search: guard && searchOf(pattern), guard, body };
 }
 
-/** Present when lengthening the pattern's first glob can give it another solution. */
+/** Returns a search if lengthening the pattern's first glob can give another match. */
 function searchOf(pattern: Pattern): Search | undefined {
   if (pattern.tag === "list" && isListSearch(pattern.parts)) {
     return listSearch(mapItems(pattern.parts));
@@ -74,7 +74,7 @@ function searchOf(pattern: Pattern): Search | undefined {
     : undefined;
 }
 
-/** `test` is there when the match only says what the order of two Ints means. */
+/** `test` is present when the match only turns a comparison of two Ints into a Bool. */
 type Tree = { readonly operand: Operand; readonly test?: Omit<Test, "run"> | undefined };
 
 const noBranch: Operand = runOperand(() => {
@@ -125,7 +125,7 @@ function orderTest(comparison: Comparison, orders: Orders): Tree["test"] {
   return areTruths ? { comparison, onLess, onEqual, onGreater } : undefined;
 }
 
-/** The fields of a value that is made only to be taken apart again. */
+/** Returns the fields of a value that is made only to be taken apart again. */
 function openedFields(
   scrutinee: Code,
   branches: readonly SourceBranch[],
@@ -134,7 +134,7 @@ function openedFields(
   return branches.every(isOpened) ? knownOf(scrutinee).fields : undefined;
 }
 
-/** Decides on the fields without the value. */
+/** Matches the fields directly, without allocating the value. */
 function fieldsTree(
   fields: readonly Code[],
   branches: readonly SourceBranch[],

@@ -5,7 +5,7 @@ import { EvaluationLimit } from "./limit.ts";
  * not depend on which stack runs it.
  */
 export type Meter = {
-  /** Throws `EvaluationLimit` when that was one too many, or the run was cancelled. */
+  /** Counts a step. Throws `EvaluationLimit` over the limit or after cancellation. */
   readonly step: () => void;
   /** Begins to count anew. */
   readonly restart: () => void;
@@ -14,14 +14,14 @@ export type Meter = {
 export type MeterOptions = {
   /** How many steps one request for a value, or one call, may take. No limit unless given. */
   readonly stepsMax?: number;
-  /** Asked now and then while a run lasts. It ends when the answer is yes. */
+  /** Polled during a run. Returning true cancels it. */
   readonly cancelled?: () => boolean;
 };
 
-/** How many steps lie between two questions whether the run was cancelled. */
+/** The number of steps between polls of `cancelled`. */
 const stepsBetween = 4096;
 
-/** Nothing where there is nothing to watch, so that programs run without it. */
+/** Returns a meter, or `undefined` if neither option is set, so that programs then run at full speed. */
 export function meterOf({ stepsMax, cancelled }: MeterOptions): Meter | undefined {
   if (stepsMax === undefined && cancelled === undefined) return undefined;
   let steps = 0;

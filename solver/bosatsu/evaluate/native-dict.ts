@@ -27,14 +27,17 @@ const byText: KeyOrder = (left, right) => orderOfTexts(textOf(left), textOf(righ
 
 const byInt: KeyOrder = (left, right) => compare(left, right)[0] - 1;
 
-/** The order of `Order(cmp_String)` and of `Order(cmp_Int)`: where it says that keys are equal, they are `===`. */
+/**
+ * Returns the native order for `Order(cmp_String)` or `Order(cmp_Int)`, under which equal keys are
+ * `===`.
+ */
 function knownOrder(dict: Data): KeyOrder | undefined {
   const fn = dataOf(fieldOf(dict, 1))[1];
   if (fn === compareStrings) return byText;
   return fn === compare ? byInt : undefined;
 }
 
-/** Takes entries with String keys for a dictionary like `empty`, which is ordered by `cmp_String`. */
+/** Returns a builder for a dictionary with String keys. `empty` must be ordered by `cmp_String`. */
 export function gatherDict(empty: Value): {
   readonly add: (key: string, value: Value) => boolean;
   readonly gathered: () => Value;
@@ -43,15 +46,15 @@ export function gatherDict(empty: Value): {
   return { add, gathered: () => dictOf(empty, gathered()) };
 }
 
-/** Whether the host has a function of its own in place of one of Predef. */
+/** Tells whether `nativeDict` replaces this Predef function. */
 export function isNativeDict(name: string): boolean {
   return ["get_key", "add_key", "remove_key", "items"].includes(name);
 }
 
 /**
- * What the host does in place of functions of Predef on dictionaries with String or Int keys: what they
- * are written to do, on entries of its own in place of a tree. A program sees a Dict only through these
- * functions, `empty_Dict` and `clear_Dict`. `undefined` for any other function.
+ * Returns a native version of one of Predef's Dict functions, or `undefined` for any other name. It is
+ * faster for String and Int keys, and falls back to `written` otherwise. Programs see a Dict only
+ * through these functions, `empty_Dict` and `clear_Dict`.
  */
 export function nativeDict(name: string, written: Fn): Fn | undefined {
   switch (name) {
@@ -85,7 +88,10 @@ export function nativeDict(name: string, written: Fn): Fn | undefined {
   }
 }
 
-/** Of `Dict(order, entries)`, which Predef makes with a `Leaf` where there are none yet. */
+/**
+ * Returns a Dict's native entries, if its order allows them. An empty Dict from Predef holds a `Leaf`
+ * instead.
+ */
 function entriesIn(dict: Value): Entries | undefined {
   const data = dataOf(dict);
   const held = fieldOf(data, 2);

@@ -1,10 +1,7 @@
 import type { CheckedPackage } from "../tree/checked.ts";
 import { predef } from "../tree/type.ts";
 
-/**
- * The package of that name with all that it needs, in the order of `packages`: what is left out is
- * neither run nor does its host have to be there.
- */
+/** Returns a package and its transitive imports, in the order of `packages`. */
 export function neededBy(
   packages: readonly CheckedPackage[],
   name: string,

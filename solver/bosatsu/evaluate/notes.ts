@@ -3,16 +3,16 @@ import type { Place } from "../tree/source.ts";
 import type { Fn } from "../tree/value.ts";
 
 /**
- * Asked, while a program is translated, whether somebody wants to see what an expression comes to. A function
- * that is given here is handed each such value, and gives it back.
+ * Hooks for observing values, which tests use to locate assertions. Each is called during translation,
+ * and may return a function that receives the run-time value and must return it.
  */
 export type Notes = {
-  /** Of a constructor's call; without arguments where the constructor is handed on as a function. */
+  /** Called for each use of a constructor; `args` is empty where it is passed as a function. */
   readonly constructed: (
     ref: ConstructorRef,
     args: readonly Expr[],
     place: Place,
   ) => Fn | undefined;
-  /** Of an item that a list is written with. */
+  /** Called for each item of a list literal. */
   readonly listed: (item: Expr, place: Place) => Fn | undefined;
 };

@@ -14,6 +14,8 @@ import {
 } from "./code.ts";
 import { compare, isSafe } from "./int.ts";
 
+// Fast paths that read variables, constants, small sums and comparisons without an indirect call.
+
 /** The kinds of operands. */
 const fromRun = 0;
 const fromSlot = 1;
@@ -34,7 +36,7 @@ export function read(operand: Operand, frame: Frame, captured: Captured): Value 
   return value === undefined ? operand.run(frame, captured) : value;
 }
 
-/** Nothing when it is not a small one. */
+/** Returns a sum if its operands and result are safe integers. */
 function smallSum(sum: Sum | undefined, frame: Frame): number | undefined {
   if (sum === undefined) return undefined;
   const left = frame[sum.slot];
@@ -44,7 +46,7 @@ function smallSum(sum: Sum | undefined, frame: Frame): number | undefined {
   return isSafe(total) ? total : undefined;
 }
 
-/** What a sum of a slot and a number adds to the slot; `undefined` for any other operand. */
+/** Recognizes an operand of the form slot plus constant. */
 export function stepOf({
   sum,
 }: Operand): { readonly slot: number; readonly by: number } | undefined {
@@ -105,7 +107,7 @@ export function comparisonOf(left: Operand, right: Operand): Comparison {
   };
 }
 
-/** Below, at or above zero, as the left Int is less than, equal to or greater than the right one. */
+/** Compares two Ints, and returns a negative number, zero or a positive number. */
 export function orderOf(comparison: Comparison, frame: Frame, captured: Captured): number {
   const { left, right, slot } = comparison;
   if (slot !== -1) {

@@ -10,7 +10,7 @@ import { neededBy } from "./needed.ts";
 import { type TestLine, testLines } from "./test-lines.ts";
 import type { TestPlaces } from "./test-places.ts";
 
-/** What the tests of a package came to. */
+/** The outcome of a package's tests. */
 export type TestedPackage =
   | { readonly tag: "tested"; readonly package: string; readonly lines: readonly TestLine[] }
   | { readonly tag: "untested"; readonly package: string }
@@ -22,7 +22,7 @@ export type TestHost = {
   readonly prog: ProgHost;
   /** `evaluate` unless it is given. */
   readonly evaluate?: typeof evaluate;
-  /** Hears where assertions are written, for whoever wants to tell it. */
+  /** Records the source positions of assertions, if given. */
   readonly places?: TestPlaces | undefined;
 };
 

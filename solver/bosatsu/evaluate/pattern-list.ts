@@ -3,9 +3,8 @@ import type { Frame, Match, Search } from "./code.ts";
 import { dataOf, fieldOf, prefix } from "./data.ts";
 
 /**
- * List patterns. Each glob takes as few items as it can, the leftmost first; since the items of a
- * pattern do not depend on each other, the first place found for a run of items never has to be
- * taken back.
+ * Matches list patterns. Each glob takes as few items as it can, the leftmost first. Items do not
+ * depend on each other, so no backtracking is needed.
  */
 
 /** Items, then globs that are each followed by a run of items. The last run reaches the end. */
@@ -29,7 +28,7 @@ export function listMatch({ head, globs }: Parts): Match {
   };
 }
 
-/** Whether a guard takes part in the search: the pattern begins with a glob that has a choice. */
+/** Tells whether a guard takes part in the search: the pattern begins with a glob that has a choice. */
 export function isListSearch(parts: ListParts<unknown>): boolean {
   return parts.head.length === 0 && parts.globs.length > 1;
 }
@@ -58,7 +57,7 @@ function globsFrom(globs: Parts["globs"], start: number, list: Value, frame: Fra
   return lastGlob(globAt(globs, globs.length - 1), cell, frame);
 }
 
-/** What the run does not need is the glob's. */
+/** Matches the final run at the end of the list, and binds the glob to everything before it. */
 function lastGlob(glob: Glob, list: Value, frame: Frame): boolean {
   if (glob.run.length === 0) {
     if (glob.slot !== undefined) frame[glob.slot] = list;
@@ -76,7 +75,7 @@ function lastGlob(glob: Glob, list: Value, frame: Frame): boolean {
   return runAt(glob.run, cell, frame) !== undefined;
 }
 
-/** What follows the first `count` items; `undefined` when there are fewer. */
+/** Returns what follows the first `count` items; `undefined` when there are fewer. */
 function skip(list: Value, count: number): Value | undefined {
   let cell = dataOf(list);
   for (let left = count; left > 0; left -= 1) {
@@ -90,7 +89,7 @@ function fill({ slot }: Glob, from: Value, to: Value, frame: Frame): void {
   if (slot !== undefined) frame[slot] = prefix(from, to, emptyList);
 }
 
-/** The first cell where the run stands, and what follows the run. */
+/** Finds the first cell at which the run matches, and the rest after it. */
 function findRun(
   run: readonly Match[],
   list: Value,
@@ -103,7 +102,7 @@ function findRun(
   }
 }
 
-/** What follows the items when the list begins with them. */
+/** Matches the run at the start of a list, and returns the rest. */
 function runAt(run: readonly Match[], list: Value, frame: Frame): Value | undefined {
   let cell = dataOf(list);
   for (const match of run) {

@@ -2,7 +2,7 @@ import type { Value } from "../tree/value.ts";
 import type { Frame, Match, Search } from "./code.ts";
 import { findText, standsAt, unitsAt, unitsBefore } from "./text.ts";
 
-/** String patterns, with the same search as list patterns; see there. */
+/** Matches string patterns, with the same search as `pattern-list.ts`. */
 
 export type TextPiece =
   /** Never empty. */
@@ -79,7 +79,7 @@ function fill(
   if (slot !== undefined) frame[slot] = text.slice(start, end);
 }
 
-/** The first place at or after `from` where the run stands. */
+/** Finds the first match of the run at or after `from`. */
 function findRun(
   run: readonly TextPiece[],
   subject: Subject,
@@ -101,7 +101,7 @@ function findRun(
   return undefined;
 }
 
-/** Where the run ends when it stands at `start`, or -1. */
+/** Matches the run at `start`, and returns its end or -1. */
 function runAt(run: readonly TextPiece[], subject: Subject, start: number): number {
   let at = start;
   for (const piece of run) {
@@ -113,14 +113,14 @@ function runAt(run: readonly TextPiece[], subject: Subject, start: number): numb
   return at;
 }
 
-/** How many code units the piece takes at `at`; 0 when it does not stand there. */
+/** Returns the number of code units that the piece matches at `at`, or 0. */
 function pieceUnits(piece: TextPiece, text: string, at: number): number {
   if (piece.tag === "char") return at < text.length ? unitsAt(text, at) : 0;
   const stands = text.startsWith(piece.text, at) && standsAt(text, piece.text, at);
   return stands ? piece.text.length : 0;
 }
 
-/** Where the run begins when it reaches the end of the text and not back beyond `from`, or -1. */
+/** Matches the run at the end of the text, no earlier than `from`. Returns its start or -1. */
 function runBeforeEnd(run: readonly TextPiece[], subject: Subject, from: number): number {
   const { text } = subject;
   let at = text.length;

@@ -128,7 +128,7 @@ function fieldsMatch(fields: readonly Pattern[]): Match {
   };
 }
 
-/** Written out for the numbers of names that are common. */
+/** Binds fields to slots. Unrolled for one and two names. */
 function bindFields(binds: readonly At<number>[]): Match {
   const [first, second] = binds;
   if (first === undefined) return matchesAll;

@@ -8,7 +8,7 @@ import { EvaluationLimit } from "./limit.ts";
 import { compareStrings } from "./native-dict.ts";
 import * as text from "./text.ts";
 
-/** What Predef leaves to its host. `trace` gets one line for each value that a program traces. */
+/** Returns the native functions of Predef. `trace` receives one line for each traced value. */
 export function predefExternals(trace: (line: string) => void): Externals {
   const traced = (prefix: Value, value: Value) => {
     trace(`${textOf(prefix)}: ${show(value)}`);
@@ -102,7 +102,7 @@ function split(whole: string, separator: string, at: number): Value {
   return some([0, whole.slice(0, at), whole.slice(at + separator.length)]);
 }
 
-/** Surrogates are no characters, and there is none above U+10FFFF. */
+/** Returns the Char of a code point, or `None` for a surrogate or a number out of range. */
 function charAt(value: Value): Value {
   const isCodePoint = typeof value === "number" && value >= 0 && value <= 0x10ffff;
   const isSurrogate = isCodePoint && value >= 0xd800 && value <= 0xdfff;
@@ -119,7 +119,7 @@ function floatOf(value: Value | undefined): number {
   return value;
 }
 
-/** A value without its type, as its parts: constructors are numbers here. */
+/** Formats a value without knowing its type, so constructors appear as numbers. */
 function show(value: Value): string {
   return assemble({ value }, (part) => parts(part.value));
 }

@@ -3,7 +3,7 @@ import type { Fn, Resumable, Value } from "../tree/value.ts";
 /** A host's function that calls functions of the program. The machine makes those calls itself. */
 export type ResumableFn = Fn & { readonly start: Resumable };
 
-/** As a plain function, for JavaScript's stack. */
+/** Wraps a generator as a plain function, which makes its calls on JavaScript's stack. */
 export function resumableFn(start: Resumable): ResumableFn {
   const run = (...args: Value[]) => {
     const resumption = start(...args);

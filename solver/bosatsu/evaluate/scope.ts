@@ -49,7 +49,7 @@ const untranslated: Code = {
   },
 };
 
-/** The slot of a variable at its binding place. Alternatives of a pattern share their variables. */
+/** Allocates a variable's slot. Alternatives of a pattern share their variables. */
 export function bind(scope: Scope, id: LocalId): number {
   const known = scope.slots.get(id);
   if (known !== undefined) return known;
@@ -60,10 +60,7 @@ export function bind(scope: Scope, id: LocalId): number {
   return slot;
 }
 
-/**
- * Makes the variable another name of what the code reads: a slot, or a constant. Answers whether it is
- * one of these.
- */
+/** Makes a variable an alias, if the code only reads a slot or a constant. Returns whether it did. */
 export function bindTo(scope: Scope, id: LocalId, code: Code): boolean {
   const leaf = leafOf(code);
   if (leaf?.from === "slot") scope.slots.set(id, leaf.index);
@@ -73,8 +70,8 @@ export function bindTo(scope: Scope, id: LocalId, code: Code): boolean {
 }
 
 /**
- * Lets a scope see nothing but what is bound from now on: another function's body follows, whose
- * variables may have the numbers of those here. Call the result at its end.
+ * Hides the current variables while an inlined body is translated, since its ids may collide with them.
+ * Returns a function that restores them.
  */
 export function enterInlined(scope: Scope): () => void {
   const { slots, constants, self, depth } = scope;
@@ -89,7 +86,7 @@ function use(scope: Scope, end: number): void {
   scope.lambda.frameSize = Math.max(scope.lambda.frameSize, end);
 }
 
-/** Gives the slots from `start` on, one after the other. */
+/** Returns an allocator of slots from `start` on. */
 export function freshFrom(scope: Scope, start: number): () => number {
   let next = start;
   return () => {
@@ -106,7 +103,7 @@ export function localCode(scope: Scope, id: LocalId): Code {
   return constantOf(scope, id) ?? capturedCode(capture(scope, id));
 }
 
-/** Bound here or around the function; a constant need not be captured. */
+/** Returns the constant that a variable is bound to here or further out. It need not be captured. */
 function constantOf(scope: Scope, id: LocalId): Code | undefined {
   for (let at: Scope | undefined = scope; at !== undefined; at = at.parent) {
     if (at.slots.has(id) || at.self === id) return undefined;
@@ -116,7 +113,7 @@ function constantOf(scope: Scope, id: LocalId): Code | undefined {
   return undefined;
 }
 
-/** The place of an outer variable among the captured ones, which it joins at its first mention. */
+/** Returns an outer variable's index among the captured values, adding it on first use. */
 export function capture(scope: Scope, id: LocalId): number {
   const known = scope.captured.get(id);
   if (known !== undefined) return known;

@@ -2,7 +2,7 @@ import type { Value } from "../tree/value.ts";
 import { dataOf, fieldOf, itemsOf } from "./data.ts";
 import type { AssertionPlace, TestPlaces } from "./test-places.ts";
 
-/** What a `Test` says, from the top down: a suite, then what is in it, one deeper. */
+/** A line of a test report: a suite or an assertion, with its nesting depth. */
 export type TestLine =
   | {
       readonly tag: "suite";
@@ -17,7 +17,7 @@ export type TestLine =
       readonly depth: number;
       readonly passed: boolean;
       readonly message: string;
-      /** `undefined` where nobody asked for it. */
+      /** `undefined` unless positions were recorded. */
       readonly place: AssertionPlace | undefined;
     };
 
@@ -35,10 +35,10 @@ type OpenSuite = {
   failed: number;
 };
 
-/** The constructors of `Test`. */
+/** The index of the constructor `Assertion`. */
 const assertion = 0;
 
-/** Suites may be nested deeper than JavaScript's stack. */
+/** Flattens a `Test` value into lines, without recursion, since suites may nest deeply. */
 export function testLines(test: Value, places?: TestPlaces): readonly TestLine[] {
   const lines: TestLine[] = [];
   const suites: OpenSuite[] = [];

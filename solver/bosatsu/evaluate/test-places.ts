@@ -8,9 +8,9 @@ import type { Notes } from "./notes.ts";
 /** Where an assertion is written. */
 export type AssertionPlace = {
   readonly made: Place;
-  /** Whether its message is written there, so that nobody has to look elsewhere. */
+  /** Whether its message is a literal, so that `made` alone identifies it. */
   readonly isWhole: boolean;
-  /** The item of a list that it is: often the call of a function that makes assertions. */
+  /** The list item that produced it, often a call of a helper function. */
   listed: Place | undefined;
 };
 

@@ -6,12 +6,12 @@ import { equal, greater, less } from "./int.ts";
  * code units that lies between two code points. A surrogate without its partner counts as one.
  */
 
-/** How many code units the code point at `at` takes; `at` is before the end. */
+/** Returns how many code units the code point at `at` takes; `at` is before the end. */
 export function unitsAt(text: string, at: number): 1 | 2 {
   return isHigh(text.charCodeAt(at)) && isLow(text.charCodeAt(at + 1)) ? 2 : 1;
 }
 
-/** How many code units the code point before `at` takes; `at` is after the start. */
+/** Returns how many code units the code point before `at` takes; `at` is after the start. */
 export function unitsBefore(text: string, at: number): 1 | 2 {
   return at > 1 && isLow(text.charCodeAt(at - 1)) && isHigh(text.charCodeAt(at - 2)) ? 2 : 1;
 }
@@ -31,8 +31,8 @@ export function codePointCount(text: string): number {
 }
 
 /**
- * By code point, a prefix before what it begins. Differs from the order of code units where a
- * surrogate meets U+E000..U+FFFF.
+ * Compares strings by code point. That differs from code-unit order where a surrogate meets
+ * U+E000..U+FFFF.
  */
 export function compareText(left: string, right: string): Data {
   const order = orderOfTexts(left, right);
@@ -40,7 +40,7 @@ export function compareText(left: string, right: string): Data {
   return order < 0 ? less : greater;
 }
 
-/** The same as a number that is negative, 0 or positive. */
+/** Compares like `compareText`, but returns a negative number, zero or a positive number. */
 export function orderOfTexts(left: string, right: string): number {
   const shared = Math.min(left.length, right.length);
   for (let at = 0; at < shared; at += 1) {
@@ -52,7 +52,7 @@ export function orderOfTexts(left: string, right: string): number {
   return left.length === right.length ? 0 : orderFrom(left, right, shared);
 }
 
-/** For texts that are the same before `at` and differ there. */
+/** Compares strings that first differ at `at`. */
 function orderFrom(left: string, right: string, at: number): number {
   // The differing units may be the second halves of two code points that begin alike.
   const isInside =
@@ -67,21 +67,21 @@ function codePointOrEnd(text: string, at: number): number {
   return text.codePointAt(at) ?? -1;
 }
 
-/** The first place at or after `from` where `part` stands as whole code points, or -1. */
+/** Returns the first place at or after `from` where `part` stands as whole code points, or -1. */
 export function findText(text: string, part: string, from: number): number {
   let at = text.indexOf(part, from);
   while (at !== -1 && !standsAt(text, part, at)) at = text.indexOf(part, at + 1);
   return at;
 }
 
-/** The last place where `part` stands as whole code points, or -1. */
+/** Returns the last place where `part` stands as whole code points, or -1. */
 export function findLastText(text: string, part: string): number {
   let at = text.lastIndexOf(part);
   while (at > 0 && !standsAt(text, part, at)) at = text.lastIndexOf(part, at - 1);
   return at === 0 && !standsAt(text, part, 0) ? -1 : at;
 }
 
-/** Whether `part`, whose units are at `at`, begins and ends there between code points. */
+/** Tells whether an occurrence of `part` at `at` splits no surrogate pair. */
 export function standsAt(text: string, part: string, at: number): boolean {
   return isBetween(text, at) && isBetween(text, at + part.length);
 }

@@ -70,7 +70,7 @@ function listParts(items: readonly CoreListItem[], context: PatternContext): Lis
       glob?.slot === undefined &&
       glob?.run.length === 0
     ) {
-      // What takes any items and then any one item takes any one item first.
+      // `*_, _` matches the same lists as `_, *_`.
       (globs.at(-2)?.run ?? head).push(anything);
     } else {
       (glob?.run ?? head).push(toPattern(item.pattern, context));
@@ -82,7 +82,7 @@ function listParts(items: readonly CoreListItem[], context: PatternContext): Lis
 /** Longer ones are matched by a loop: as constructors they would nest as deep as they are long. */
 const nestedItemsMax = 8;
 
-/** A list that is split only at its front is a pattern of its two constructors. */
+/** Turns a short `[a, b, *rest]` into nested constructor patterns, which decision trees can test. */
 function listPattern(parts: ListParts<Pattern>): Pattern {
   const { head, globs } = parts;
   const [glob] = globs;

@@ -32,7 +32,7 @@ export type Global =
   | { readonly tag: "value"; readonly code: Code; readonly inlined: () => Inlined | undefined }
   | { readonly tag: "external"; readonly external: CallableExternal };
 
-/** A function that may stand where it is called, and what is around it where it was written. */
+/** An inlinable function, with the context of the package that defines it. */
 export type Inlined = Inlinable & { readonly surroundings: Surroundings };
 
 /** A resumable external has been made a function by now. */
@@ -76,7 +76,7 @@ type At = {
   readonly surroundings: Surroundings;
   /** `undefined` also where something is left to do after the expression. */
   readonly tail: SelfCall | undefined;
-  /** How many more expressions of other functions this top-level value may take over. */
+  /** The remaining inlining budget of this top-level value, in expressions. */
   readonly room: { left: number };
 };
 
@@ -124,7 +124,7 @@ function valueCode(expr: Expr, at: At): Code {
   }
 }
 
-/** A constructor that is not called here. */
+/** Returns the value of a constructor that is not called here. */
 function constructorAlone(
   { ref, region }: Extract<Expr, { tag: "constructor" }>,
   { constructors, notes, path }: Surroundings,
@@ -235,7 +235,7 @@ function chainCode(expr: Apply, at: At): Code {
   );
 }
 
-/** A call whose first argument has been translated. */
+/** Translates a call whose first argument has been translated. */
 function callOf(
   { fn: callee, args: written, region }: Apply,
   first: readonly Code[],
@@ -273,9 +273,8 @@ function fitsHere({ lambda, size }: Inlined, args: readonly Code[], { scope, roo
 }
 
 /**
- * The body of a function in place of a call of it. Its parameters become variables of the function
- * that calls, in slots above those that the arguments need while they are computed; one whose argument
- * is a variable or a constant already is that.
+ * Inlines a call. Parameters become variables of the caller, in slots above those that computing the
+ * arguments needs. An argument that is a variable or a constant is used directly.
  */
 function inlinedCode(
   { lambda, size, surroundings }: Inlined,
@@ -307,7 +306,7 @@ function countingCode({ step }: Meter): Code {
   return { tag: "simple", run };
 }
 
-/** The arguments of all groups when the expression calls the def that `tail` describes. */
+/** Returns the arguments of all groups when the expression calls the def that `tail` describes. */
 function selfCallArgs(expr: Expr, tail: SelfCall): readonly Expr[] | undefined {
   const groups: (readonly Expr[])[] = [];
   let head = unwrap(expr);
@@ -343,9 +342,8 @@ function bindingCode({ value, recursive, local }: Binding, at: At): Code {
 }
 
 /**
- * The slots that a decision tree needs lie above those of all its patterns and guards, and of the
- * scrutinee, whose parts are computed one by one while the first are in the tree's slots already.
- * Bodies may use them again: by then the tree has done its work.
+ * Translates a match. The decision tree's slots lie above those of the patterns, the guards and the
+ * scrutinee, which are live at the same time. Bodies may reuse them.
  */
 function matchOf(expr: Extract<Expr, { tag: "match" }>, at: At): Code {
   const { scope } = at;

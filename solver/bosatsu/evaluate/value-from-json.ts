@@ -23,7 +23,7 @@ type At = {
   readonly types: ValueTypes;
   /** Filled on the way. */
   readonly problems: JsonProblem[];
-  /** The place that this one is a step below; the pointer is put together for a problem only. */
+  /** The parent. The pointer is built only when there is a problem. */
   readonly above: At | undefined;
   readonly step: string | number;
 };
@@ -36,7 +36,7 @@ function pointerOf({ above, step }: At): string {
   return above === undefined ? "" : below(pointerOf(above), step);
 }
 
-/** `undefined` after a problem. */
+/** Decodes one value, or returns `undefined` after reporting a problem. */
 function decode(json: JsonTree, type: Type, at: At): Value | undefined {
   const shape = shapeOf(type, at.types);
   switch (shape.tag) {
@@ -67,7 +67,7 @@ function decode(json: JsonTree, type: Type, at: At): Value | undefined {
   }
 }
 
-/** Half of a surrogate pair is no code point, so a text that has one is no String. */
+/** Tells whether JSON is a valid String, which has no lone surrogates. */
 function isText(json: JsonTree): json is string {
   return typeof json === "string" && json.isWellFormed();
 }
@@ -86,7 +86,7 @@ function noForm(at: At, shape: Shape): undefined {
   report(at, "no JSON form", `JSON cannot hold a value of ${name}`);
 }
 
-/** A JSON integer, or its decimal digits as a string. */
+/** Decodes a JSON integer, or its decimal digits as a string. */
 function decodeInt(json: JsonTree, at: At): Value | undefined {
   if (typeof json === "bigint") return fromBigInt(json);
   if (typeof json === "string" && /^-?(?:0|[1-9][0-9]*)$/.test(json)) {
@@ -114,7 +114,7 @@ function decodeList(json: JsonTree, item: Type, at: At): Value | undefined {
   return items && listOf(items);
 }
 
-/** One value for each type, or `undefined` when one of them has a problem. */
+/** Decodes one value for each type, or `undefined` when one of them has a problem. */
 function decodeAll(
   items: readonly JsonTree[],
   types: readonly Type[],
@@ -140,7 +140,7 @@ function decodeTuple(json: JsonTree, types: readonly Type[], at: At): Value | un
   return items && [0, ...items];
 }
 
-/** `null` or the value; where the value may be `null` itself, an array of none or one. */
+/** Decodes `null` or the value; where the value may be `null` itself, an array of none or one. */
 function decodeOption(json: JsonTree, item: Type, at: At): Value | undefined {
   if (shapeOf(item, at.types).tag !== "Option") {
     if (json === null) return none;

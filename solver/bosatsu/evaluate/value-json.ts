@@ -45,7 +45,7 @@ type Part = {
   readonly value: Value;
   readonly type: Type;
   readonly pointer: string;
-  /** What begins a line at its depth. */
+  /** A line break and the current indentation. */
   readonly indent: string;
 };
 

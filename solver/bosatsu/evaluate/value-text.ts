@@ -5,8 +5,9 @@ import { dataOf, fieldOf, itemsOf } from "./data.ts";
 import { type Shape, shapeOf, type ValueTypes, type Variant } from "./value-types.ts";
 
 /**
- * A value as a Bosatsu literal of its type, constructors with positional fields. What has no literal
- * stands in angle brackets: `<function>`, `<IO>` for a host's value, `<a>` where the type is unknown.
+ * Formats a value as a Bosatsu literal of its type, constructors with positional fields. What has no
+ * literal stands in angle brackets: `<function>`, `<IO>` for a host's value, `<a>` where the type is
+ * unknown.
  */
 export function valueText(value: Value, type: Type, types: ValueTypes): string {
   return assemble<Typed>({ value, type }, (part) =>
@@ -84,7 +85,7 @@ function dataPieces(value: Value, constructors: readonly Variant[]): readonly Pi
   return inside(`${variant.name}(`, fields, ")");
 }
 
-/** With a point or an exponent, since without one it would be an Int. */
+/** Formats a Float64 with a point or an exponent, since without one it would be an Int. */
 function floatText(value: Value): string {
   if (typeof value !== "number") throw new Error(`not a Float64: ${String(value)}`);
   if (Number.isNaN(value)) return ".NaN";

@@ -8,10 +8,7 @@ import { dataOf, fieldOf, itemsOf } from "./data.ts";
 import type { Evaluation } from "./evaluate.ts";
 import { gatherDict } from "./native-dict.ts";
 
-/**
- * What the type of a value says about its parts. A value does not know its own type, so whoever
- * shows, writes or reads one goes by this.
- */
+/** The structure of a type. Values carry no types at run time, so printing and decoding follow this. */
 export type Shape =
   | { readonly tag: "Int" | "Float64" | "String" | "Char" | "Bool" }
   | { readonly tag: "List" | "Option"; readonly item: Type }
@@ -41,9 +38,9 @@ export type ValueTypes = {
   readonly entriesOf: (dict: Value) => readonly (readonly [Value, Value])[];
   /** A dictionary with String keys. The last of equal keys wins. */
   readonly dictOf: (entries: Iterable<readonly [string, Value]>) => Value;
-  /** Takes many entries one after the other; a key that is there already is not added. */
+  /** Returns a builder for a large dictionary, which refuses duplicate keys. */
   readonly gatherDict: () => ReturnType<typeof gatherDict>;
-  /** What a field starts with that is left out. */
+  /** Returns a field's default value, if it has one. */
   readonly defaultOf: (field: Variant["fields"][number]) => Value | undefined;
   readonly shapes: WeakMap<Type, Shape>;
 };
@@ -152,7 +149,9 @@ function declaredShape(
   }
 }
 
-/** A constructor's own variables have names that the type's do not have, so they stay. */
+/**
+ * Substitutes type arguments into a constructor's fields. Its existentials have other names, and stay.
+ */
 function variantOf(
   { name, fields }: ConstructorDeclaration,
   given: ReadonlyMap<string, Type>,

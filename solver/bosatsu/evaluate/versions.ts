@@ -1,26 +1,23 @@
 import type { Value } from "../tree/value.ts";
 
 /**
- * Values by whole numbers from 0, in versions none of which changes for who looks at it. The newest of a
- * line of versions has the values in a list, and each older one says where it differs from the next: so
- * the newest is read and changed in one step, however many values there are. Who asks an older one turns
- * the steps between round, and then that is the newest. Henry Baker, "Shallow Binding Makes Functional
- * Arrays Fast" (1991).
- *
- * A line that has become long goes on with a list of its own. So the way to the list is never long, and
- * who keeps an old version does not keep all that came after it. A few values are copied at every change.
+ * A persistent array (Henry Baker, "Shallow Binding Makes Functional Arrays Fast", 1991). The newest
+ * version owns the array and each older one stores its difference from the next, so the newest is read
+ * and updated in constant time. Reading an older version reverses the chain and makes it the newest. A
+ * long chain continues with a copy of the array, which bounds both the cost of reversing and the memory
+ * that an old version retains. Small arrays are copied on every change.
  */
 export type Version = { state: Newest | Older };
 
 type Newest = {
   readonly tag: "newest";
-  /** Nothing where a number has no value. */
+  /** `undefined` marks an empty index. */
   readonly values: (Value | undefined)[];
-  /** Changes in this line since it began, or since another one began from it. */
+  /** The number of changes since the array was last copied. */
   changes: number;
 };
 
-/** As `next`, but for this. */
+/** Equals `next`, except that index `number` holds `value`. */
 type Older = {
   readonly tag: "older";
   readonly next: Version;
@@ -28,22 +25,22 @@ type Older = {
   readonly value: Value | undefined;
 };
 
-/** A version without any value, the first of a line. */
+/** Returns an empty array. */
 export function noValues(): Version {
   return { state: { tag: "newest", values: [], changes: 0 } };
 }
 
-/** A first version with these values by their number; nobody else may change the list. */
+/** Returns a first version that takes ownership of `values`. */
 export function firstVersion(values: (Value | undefined)[]): Version {
   return { state: { tag: "newest", values, changes: 0 } };
 }
 
-/** The value of a number, if it has one. */
+/** Returns the value at an index, if there is one. */
 export function valueAt(version: Version, number: number): Value | undefined {
   return newestOf(version).values[number];
 }
 
-/** The version after a change; `undefined` takes the value away. */
+/** Returns a new version with one index changed. `undefined` removes the value. */
 export function withValue(version: Version, number: number, value: Value | undefined): Version {
   const newest = newestOf(version);
   newest.changes += 1;
@@ -60,19 +57,22 @@ export function withValue(version: Version, number: number, value: Value | undef
 }
 
 const fewValues = 8;
-/** A line of so many changes is never long; one of more is, past so many roots of the number of values. */
+/**
+ * A chain is long beyond both `shortLine` changes and `roots` times the square root of the array's
+ * size.
+ */
 const shortLine = 64;
 const roots = 6;
 
 /**
- * The longest way is in proportion to the root of the number of values, and so is what a new list costs
- * each change that led to it.
+ * Tells whether to copy. The square root balances the length of a chain against the amortized cost of
+ * copying.
  */
 function isLong({ values, changes }: Newest): boolean {
   return changes > shortLine && changes > roots * Math.sqrt(values.length);
 }
 
-/** Numbers between may belong to other dictionaries: a list without holes is read quickest. */
+/** Stores a value and pads any gap, because arrays without holes are faster. */
 function put(values: (Value | undefined)[], number: number, value: Value | undefined): void {
   while (values.length < number) values.push(undefined);
   values[number] = value;
@@ -104,7 +104,7 @@ function turned(version: Version): Newest {
   return newest;
 }
 
-/** Every number that has a value, from the lowest. */
+/** Calls `found` for each index that has a value, in ascending order. */
 export function eachValue(version: Version, found: (number: number, value: Value) => void): void {
   for (const [number, value] of newestOf(version).values.entries()) {
     if (value !== undefined) found(number, value);
@@ -118,8 +118,8 @@ export type Difference = {
 };
 
 /**
- * The numbers whose values are not the same object in both, each once. Of two versions of one line only
- * what was changed between them is looked at.
+ * Returns the indices whose values are not identical. Within one chain, visits only the changes between
+ * the two.
  */
 export function differences(before: Version, after: Version): readonly Difference[] {
   const { values } = newestOf(after);

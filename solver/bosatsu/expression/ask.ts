@@ -21,15 +21,15 @@ export type Asked = {
 
 export type Refused = { readonly ok: false; readonly faults: readonly string[] };
 
-/** How messages call the place of an expression. */
+/** The file name that messages show for an expression. */
 const here = "expression";
 
-/** What stands around an expression where no file is given. */
+/** The empty package in which expressions are compiled when no file is given. */
 export const noSource: Source = { path: here, text: "package Expression\n" };
 
 /**
- * Compiles an expression as if it were the last line of the last source, so that it knows all names there,
- * those that are not exported too. A name that nobody knows is imported where one package exports it.
+ * Compiles an expression as the last value of the last source, so that it sees private names too.
+ * Imports an unknown name automatically if exactly one package exports it.
  */
 export function ask(sources: readonly Source[], expression: string): Asked | Refused {
   const around = plainSource(sources.at(-1) ?? noSource);
@@ -72,7 +72,7 @@ function lookUp({ packages }: Compilation, path: string, written: string): Asked
 
 type Export = { readonly name: string; readonly from: string };
 
-/** The import that an unknown name of the expression lacks, where only one package exports it. */
+/** Returns the import that an unknown name of the expression lacks, where only one package exports it. */
 function importFor({ packages }: Compilation, problem: Problem, from: number): Export | undefined {
   if (problem.region.start < from) return undefined;
   if (problem.code !== "VarNotInScope" && problem.code !== "UnknownConstructor") return undefined;
@@ -97,7 +97,7 @@ function exportersOf(name: string, packages: readonly CheckedPackage[]): readonl
   });
 }
 
-/** Places in the expression are counted from its own start. */
+/** Renders errors, with positions in the expression counted from its start. */
 function told(
   { packages, texts }: Compilation,
   errors: readonly Problem[],

@@ -7,17 +7,20 @@ import { plainSource, type Source } from "../tree/source.ts";
 import { ask } from "./ask.ts";
 import { workOut } from "./work-out.ts";
 
-/** What was said so far: sources, the last with what was defined since, and lines that are not complete. */
+/**
+ * The state of a REPL: its sources, with new definitions appended to the last, and any unfinished
+ * input.
+ */
 export type Session = { readonly sources: readonly Source[]; readonly begun: string };
 
 export type Answer = {
-  /** With no sources where everything shall be forgotten. */
+  /** Has no sources after `:forget`. */
   readonly session: Session;
   readonly text?: string;
   readonly fault?: string;
 };
 
-/** Answers a line that somebody typed: a definition, an import, an expression or a word with a colon. */
+/** Handles one line of REPL input: a definition, an import, an expression or a `:command`. */
 export function answerLine(session: Session, line: string, trace: (line: string) => void): Answer {
   const { sources, begun } = session;
   const said = begun === "" ? line : `${begun}\n${line}`;

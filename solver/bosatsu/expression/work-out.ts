@@ -8,7 +8,7 @@ import { typeText } from "../report/type-text.ts";
 import type { Source } from "../tree/source.ts";
 import { ask } from "./ask.ts";
 
-/** Works an expression out, and returns its value and type, or why it has none. */
+/** Evaluates an expression, and returns its value and type as text, or the error. */
 export function workOut(
   sources: readonly Source[],
   expression: string,

@@ -11,10 +11,9 @@ export type Formatted =
   | { readonly ok: false; readonly problems: readonly Problem[] };
 
 /**
- * Writes a source in the one style: two spaces a level, one space where one belongs, no two blank lines in
- * a row. Line breaks stay where the author put them, and so do comments. What comes out is parsed
- * again and compared, and would it mean anything else, the source stays as it is. A source that cannot be
- * parsed is refused with its problems.
+ * Formats a source: two spaces per level, normalized spacing, no repeated blank lines. Keeps line
+ * breaks and comments. If the result would parse to another tree, returns the source unchanged. Returns
+ * the problems of a source that does not parse.
  */
 export function format(source: Source): Formatted {
   const plain = plainSource(source);
@@ -36,7 +35,7 @@ function inStyle(text: string): string {
     .join("");
 }
 
-/** The tree without its places. */
+/** Returns the tree without its places. */
 function meaningOf(syntax: PackageSyntax): string {
   return JSON.stringify(syntax, (key, value: unknown) => {
     if (key === "region") return undefined;

@@ -2,7 +2,7 @@ import type { Line } from "./pieces.ts";
 
 /** What is open at a line: a block or a bracket, with the indents that were met in it, outermost first. */
 type Context = {
-  /** The level of the line that opened it; of its own lines, one less. */
+  /** The level of the opening line, one less than that of its contents. */
   readonly level: number;
   readonly indents: number[];
 };

@@ -1,6 +1,6 @@
 /**
- * A source as a formatter sees it: pieces that stay as they are, with the white space between them left
- * out. Together they hold every character that means something, comments too.
+ * A token for the formatter. Tokens keep every character except the white space between them, including
+ * comments.
  */
 export type Piece = {
   readonly tag: "word" | "operator" | "open" | "close" | "comma" | "colon" | "text" | "comment";
@@ -9,7 +9,7 @@ export type Piece = {
   readonly spaced: boolean;
 };
 
-/** A line of code or of comment. What goes on over line ends, a text, belongs to the line it begins on. */
+/** A line of code or comment. A multi-line string belongs to the line on which it begins. */
 export type Line = {
   readonly indent: number;
   readonly pieces: readonly Piece[];
@@ -19,7 +19,7 @@ export type Line = {
 
 const tabWidth = 8;
 
-/** Takes apart a source that has been parsed without a problem. */
+/** Splits a source into lines of tokens. The source must parse. */
 export function linesOf(text: string): readonly Line[] {
   const lines: Line[] = [];
   let apart = false;
@@ -80,7 +80,7 @@ function pieceEnd(text: string, at: number): number {
   return at + 1;
 }
 
-/** After the quote that ends the text which begins here; expressions stand in it with texts of their own. */
+/** Returns the offset after a string literal, whose interpolations may hold further strings. */
 function textEnd(text: string, start: number): number {
   const quote = text.charAt(start);
   let at = start + 1;

@@ -1,6 +1,6 @@
 import type { Piece } from "./pieces.ts";
 
-/** Returns the pieces of one line with one space where one belongs and none where none does. */
+/** Joins the tokens of a line with normalized spacing. */
 export function withSpaces(pieces: readonly Piece[]): string {
   let text = "";
   const braces: boolean[] = [];

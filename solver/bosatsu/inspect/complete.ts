@@ -77,7 +77,10 @@ function* imported(
   }
 }
 
-/** Words between the last line at the left edge and the offset: parameters and bindings are among them. */
+/**
+ * Yields words between the last line at the left edge and the offset: parameters and bindings are among
+ * them.
+ */
 function* localNames(before: string): Iterable<Completion> {
   const lines = before.split("\n");
   const first = lines.findLastIndex((line) => /^[a-z]/.test(line));

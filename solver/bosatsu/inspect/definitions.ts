@@ -12,6 +12,8 @@ import type { BoundVariable, Type } from "../tree/type.ts";
 import { applyType, constant, functionType, predef } from "../tree/type.ts";
 import type { Alias } from "./fold-aliases.ts";
 
+// Finds the declarations behind the names in a file, for hover and go-to-definition.
+
 /** A file to look into, with the packages that it can name. */
 export type Focus = {
   readonly file: TypedFile;
@@ -38,7 +40,7 @@ function variantsOf({ body }: TypeDeclaration): readonly ConstructorDeclaration[
   return body.tag === "data" ? body.constructors : [];
 }
 
-/** What a constructor's name means in the file: its own, else imported, else of Predef. */
+/** Looks up a constructor in the file, then in its imports, then in Predef. */
 export function constructorNamed(focus: Focus, name: string): DeclaredConstructor | undefined {
   const { resolved } = focus.file.checked;
   const own = constructorAt(focus, { package: resolved.name, name });
@@ -62,7 +64,7 @@ function quantified(vars: readonly BoundVariable[], body: Type): Type {
   return vars.length === 0 ? body : { tag: "forall", vars, body };
 }
 
-/** A top-level value; names of one package are told apart by resolve. */
+/** Returns a top-level value by its unique name. */
 export function topLevelAt(focus: Focus, ref: GlobalRef): TopLevel | undefined {
   const values = focus.packages.get(ref.package)?.resolved.values ?? [];
   return values.find(({ name }) => name === ref.name);
@@ -72,7 +74,7 @@ export function writtenName(value: TopLevel): string | undefined {
   return value.tag === "value" ? value.written : value.name;
 }
 
-/** Where a name stands within what declares it; the whole of that when it cannot be found. */
+/** Finds a name within its declaration, or returns the whole region if it is not there. */
 export function nameWithin(text: string, region: Region, name: string): Region {
   const word = /^\w+$/.test(name) ? new RegExp(`(?<!\\w)${name}(?!\\w)`, "g") : undefined;
   const stretch = text.slice(region.start, region.end);
@@ -81,7 +83,7 @@ export function nameWithin(text: string, region: Region, name: string): Region {
   return { start: region.start + at, end: region.start + at + name.length };
 }
 
-/** The name of a declaration in a package, as a place to go to. */
+/** Returns the name of a declaration in a package, as a place to go to. */
 export function placeIn(
   focus: Focus,
   packageName: string,
@@ -93,7 +95,7 @@ export function placeIn(
   return { path, region: nameWithin(text, region, name) };
 }
 
-/** The aliases that the file declares or imports. */
+/** Returns the aliases that the file declares or imports. */
 export function aliasesOf(focus: Focus): readonly Alias[] {
   const { resolved } = focus.file.checked;
   const own = resolved.types.map((declaration) => ({ declaration, name: declaration.name }));

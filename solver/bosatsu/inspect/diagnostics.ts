@@ -20,7 +20,7 @@ export type Diagnostic = {
   readonly hint: string | null;
 };
 
-/** All problems in the words of `yichus check`, and in its order. */
+/** Returns all problems in the words of `yichus check`, and in its order. */
 export function diagnosticsOf(compilation: Compilation): readonly Diagnostic[] {
   return compilation.problems.map((problem) => {
     const text = textOf(compilation, problem);
@@ -38,7 +38,7 @@ export function diagnosticsOf(compilation: Compilation): readonly Diagnostic[] {
   });
 }
 
-/** The text that a problem points into. */
+/** Returns the text that a problem points into. */
 export function textOf({ texts }: Compilation, { path }: Problem): string {
   const text = texts.get(path);
   if (text === undefined) throw new Error(`a problem in ${path}, which was not compiled`);

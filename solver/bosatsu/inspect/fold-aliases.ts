@@ -10,9 +10,8 @@ export type Alias = {
 };
 
 /**
- * Writes a type with aliases again. Resolve puts what an alias stands for in its place, and a reader
- * wrote the alias. One that only renames a type is left out, since every such type would go by the other
- * name, and so is one that names none: it would be found in functions that have nothing to do with it.
+ * Puts aliases back into a type for display, since name resolution expands them. Skips aliases that
+ * only rename a type or consist only of functions and tuples, which would match unrelated types.
  */
 export function foldAliases(type: Type, aliases: readonly Alias[]): Type {
   const telling = aliases
@@ -47,7 +46,7 @@ function folded(type: Type, aliases: readonly Alias[]): Type {
   }
 }
 
-/** Whether a type stands in it that is neither a function nor a tuple. */
+/** Tells whether a type stands in it that is neither a function nor a tuple. */
 function namesType(type: Type): boolean {
   switch (type.tag) {
     case "constant":
@@ -68,7 +67,10 @@ function sizeOf(type: Type): number {
   return 1;
 }
 
-/** The arguments at which the alias is this type; a parameter that it does not mention cannot be known. */
+/**
+ * Returns the arguments at which the alias is this type; a parameter that it does not mention cannot be
+ * known.
+ */
 function argumentsFor({ params, type: meaning }: Alias, type: Type): readonly Type[] | undefined {
   const found = new Map<string, Type>();
   if (!fits({ params: new Set(params), found, bound: new Map() }, meaning, type)) return undefined;

@@ -2,7 +2,7 @@ import { type Compilation, compile } from "../compile.ts";
 import type { Source } from "../tree/source.ts";
 import { type Inspection, inspect } from "./inspect.ts";
 
-/** The name at an offset of a source and its type; `undefined` where nothing is known. */
+/** Returns the name at an offset of a source and its type; `undefined` where nothing is known. */
 export function inspectSources(
   sources: readonly Source[],
   path: string,
@@ -13,7 +13,7 @@ export function inspectSources(
 
 let last: { readonly sources: readonly Source[]; readonly compilation: Compilation } | undefined;
 
-/** An editor asks many times about the same texts. */
+/** Compiles the sources, and caches the last compilation, since an editor asks many times. */
 function compiled(sources: readonly Source[]): Compilation {
   if (last === undefined || !sameTexts(last.sources, sources)) {
     last = { sources, compilation: compile(sources) };

@@ -28,8 +28,8 @@ export type Inspection = {
 };
 
 /**
- * The name at an offset of a file, with the type that was inferred. Where the file has errors, what
- * could be inferred around them is known all the same. `undefined` where there is nothing to say.
+ * Returns the name at an offset of a file, with the type that was inferred. Where the file has errors,
+ * what could be inferred around them is known all the same. `undefined` where there is nothing to say.
  */
 export function inspect(
   compilation: Compilation,
@@ -45,7 +45,7 @@ export function inspect(
   return best?.type && inspection(best, best.type, aliasesOf(focus));
 }
 
-/** Every name in a file, with what it means; nothing where the file could not be read at all. */
+/** Yields every name in a file, with what it means; nothing where the file could not be read at all. */
 export function* occurrencesIn(compilation: Compilation, path: string): Iterable<Occurrence> {
   const focus = focusOn(compilation, path);
   if (focus === undefined) return;
@@ -70,8 +70,8 @@ function isBetter(each: Occurrence, best: Occurrence | undefined, offset: number
 }
 
 /**
- * What counts, the first first: a name that begins at the cursor before one that ends there, the
- * narrowest, one with a name, one whose use has a type.
+ * Ranks an occurrence. Prefers, in order: one that does not end at the cursor, the narrowest, a named
+ * one, a typed use.
  */
 function rank({ region, name, here }: Occurrence, offset: number): readonly number[] {
   return [

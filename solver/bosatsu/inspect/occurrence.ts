@@ -4,7 +4,7 @@ import type { Type } from "../tree/type.ts";
 import type { DeclaredConstructor, Focus } from "./definitions.ts";
 import { constructorType, placeIn, topLevelAt, writtenName } from "./definitions.ts";
 
-/** `expression` and `pattern` are such without a name: a literal, a list, `_`. */
+/** `expression` and `pattern` have no name: a literal, a list or `_`. */
 export type OccurrenceKind =
   | "value"
   | "local"
@@ -14,7 +14,7 @@ export type OccurrenceKind =
   | "expression"
   | "pattern";
 
-/** A stretch of a file of which something can be said. */
+/** A name or expression in a file, with its type and its definition. */
 export type Occurrence = {
   readonly kind: OccurrenceKind;
   /** Empty when there is none. */
@@ -24,7 +24,7 @@ export type Occurrence = {
   readonly type: Type | undefined;
   /** As used here, where that is known. */
   readonly here: Type | undefined;
-  /** Asked for only when shown: a package of the library is not read before. */
+  /** Lazy, so that a library package is loaded only when needed. */
   readonly definition: () => Place | undefined;
 };
 

@@ -27,7 +27,7 @@ export function* typeOccurrences(focus: Focus): Iterable<Occurrence> {
 
 type TypeName = { readonly package: string; readonly name: string };
 
-/** What a type's name means in the file: its own, else imported, else of Predef. */
+/** Looks up a type in the file, then in its imports, then in Predef. */
 function ownerOf({ file }: Focus, name: string): TypeName {
   const { resolved } = file.checked;
   if (resolved.types.some((it) => it.name === name)) return { package: resolved.name, name };

@@ -2,7 +2,7 @@ import type { Compilation } from "../compile.ts";
 import type { Place, Region } from "../tree/source.ts";
 import { occurrencesIn } from "./inspect.ts";
 
-/** Returns where the name at an offset is defined; `undefined` where there is no name that is. */
+/** Returns where the name at an offset is defined, if anywhere. */
 export function definitionAt(
   compilation: Compilation,
   path: string,

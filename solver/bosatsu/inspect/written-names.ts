@@ -2,10 +2,7 @@ import type { Region } from "../tree/source.ts";
 import type { Expression, Name, PackageSyntax, Pattern } from "../tree/syntax.ts";
 import { partsOf } from "../tree/syntax-parts.ts";
 
-/**
- * Names that resolve takes away: core knows fields by their position, and a constructor in a pattern
- * without the place of its name.
- */
+/** A name whose position only the syntax tree knows: a field, or a constructor in a pattern. */
 export type WrittenName =
   | {
       readonly tag: "field";
@@ -17,7 +14,7 @@ export type WrittenName =
     }
   | { readonly tag: "constructor"; readonly name: Name; readonly pattern: Region };
 
-/** All of a file, with no deep stack. */
+/** Yields all such names in a file. */
 export function* writtenNames({ statements }: PackageSyntax): Iterable<WrittenName> {
   for (const part of partsOf(statements)) {
     if (part.tag === "pattern" && part.node.tag === "constructor") yield* patternNames(part.node);

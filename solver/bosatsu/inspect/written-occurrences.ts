@@ -8,7 +8,10 @@ import type { Occurrence } from "./occurrence.ts";
 import { constructorUse, fieldUse, globalUse } from "./occurrence.ts";
 import { type WrittenName, writtenNames } from "./written-names.ts";
 
-/** What core does not know by its place: the header, declarations, fields, constructors in patterns. */
+/**
+ * Yields the occurrences that the core tree cannot locate: the header, declarations, fields, and
+ * constructors in patterns.
+ */
 export function* writtenOccurrences(focus: Focus): Iterable<Occurrence> {
   yield* imported(focus);
   yield* exported(focus);
@@ -40,7 +43,7 @@ function* exported(focus: Focus): Iterable<Occurrence> {
   }
 }
 
-/** Constructors and their fields, where they are declared. */
+/** Yields constructors and their fields, where they are declared. */
 function* declared(focus: Focus): Iterable<Occurrence> {
   const { checked } = focus.file;
   for (const kinded of checked.types.values()) {
@@ -73,7 +76,7 @@ function* takenAway(focus: Focus, written: WrittenName, typeAt: TypeAt): Iterabl
   yield fieldUse(focus, found, field, { region: name.region, here: typeAt(part) });
 }
 
-/** The type of the outermost expression or pattern that takes up a region. */
+/** Returns a lookup of the type of the outermost expression or pattern with a given region. */
 function typesByRegion({ file: { checked } }: Focus): TypeAt {
   const types = new Map<string, Type>();
   const note = (node: Expr | CorePattern, type: Type | undefined): void => {

@@ -1,7 +1,6 @@
 /**
- * What can be seen of each package of the library, by name, as `encodeInterface` writes it. Without
- * one a package is compiled when it is needed. Bundles have them, so that a program starts without
- * compiling the library: whoever makes a bundle fills them in. Of packages that most programs use, what
- * they do is there too, under `valuesKey`.
+ * Precompiled interfaces of the library by package name, as `encodeInterface` writes them. Empty here:
+ * the bundler fills them in, so that bundles start without compiling the library. The code of common
+ * packages is stored too, under `valuesKey`.
  */
 export const libraryInterfaces: Readonly<Record<string, string>> = {};

@@ -19,7 +19,7 @@ import { numberAt } from "./number.ts";
 import { standsAlone } from "./operator.ts";
 import { readCharLiteral, readString } from "./string.ts";
 
-/** The smallest expressions, and those that a word or a bracket announces. */
+/** Parses a literal, a name, a lambda, or an expression that begins with a keyword or a bracket. */
 export function readAtom(cursor: Cursor, mode: Mode): Expression {
   if (lambdaAhead(cursor)) return readLambda(cursor, mode);
   switch (cursor.text[cursor.at]) {

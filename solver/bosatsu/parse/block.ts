@@ -30,7 +30,10 @@ import { expectValueName } from "./name.ts";
 import { readBindPattern } from "./pattern.ts";
 import { readDefParameters, readType } from "./type-ref.ts";
 
-/** Bindings and defs at one indent, and the value they lead to. Without any it is just that value. */
+/**
+ * Parses bindings and defs at one indent, and the value they lead to. Without any it is just that
+ * value.
+ */
 export function readBlockStatements(cursor: Cursor, mode: Mode): Expression {
   const start = cursor.at;
   const statements: BlockStatement[] = [];
@@ -39,7 +42,7 @@ export function readBlockStatements(cursor: Cursor, mode: Mode): Expression {
     const statement = readBlockStatement(cursor, mode);
     if (statement === undefined) break;
     statements.push(statement);
-    // Begun on the line of its opener a block goes on where its opener stands, most often by mistake.
+    // A block that begins on its opener's line continues at the opener's indent, usually by mistake.
     const blamed = beginsLine(cursor.text, start) ? statementStart : start;
     moveToNextStatement(cursor, mode.indent, blamed);
   }
@@ -60,10 +63,7 @@ function readBlockStatement(cursor: Cursor, mode: Mode): BlockStatement | undefi
   return { tag, ...readBinding(cursor, mode.indent, operator) };
 }
 
-/**
- * What follows a binding or a def is the next line at the same indent. There must be one; otherwise
- * the problem is at `blamed`.
- */
+/** Moves to the next line of a block, which must exist. Otherwise fails at `blamed`. */
 function moveToNextStatement(cursor: Cursor, indent: string, blamed: number): void {
   if (!atLineEnd(cursor)) {
     if (/[)\]}]/.test(cursor.text.charAt(cursor.at))) failWithoutValue(cursor, blamed);
@@ -87,7 +87,7 @@ function failWithoutValue(cursor: Cursor, at: number): never {
   });
 }
 
-/** `p = e` or `p <- e`, which has been seen ahead. */
+/** Parses `p = e` or `p <- e`, which has been seen ahead. */
 export function readBinding(
   cursor: Cursor,
   indent: string,
@@ -105,7 +105,7 @@ export function readBinding(
 
 const parameters: Brackets = { open: "(", close: ")", construct: "the parameters" };
 
-/** The cursor is at the word `def`. */
+/** Parses a `def`, starting at the keyword. */
 export function readDef(cursor: Cursor, indent: string): Def {
   const start = cursor.at;
   return insideOpenEnded(cursor, "the `def`", () => {
@@ -121,7 +121,7 @@ export function readDef(cursor: Cursor, indent: string): Def {
   });
 }
 
-/** One group of parameters or more; each makes one function. */
+/** Parses one group of parameters or more; each makes one function. */
 function readGroups(cursor: Cursor): readonly (readonly Pattern[])[] {
   const groups: (readonly Pattern[])[] = [];
   if (!startsWith(cursor, "(")) {

@@ -24,7 +24,7 @@ import { expectValueName } from "./name.ts";
 import { standsAlone } from "./operator.ts";
 import { readBindPattern } from "./pattern.ts";
 
-/** `( ... )`: a tuple, a block, or an expression, which then leaves no node of its own. */
+/** Parses `( ... )`: a tuple, a block, or an expression, which then leaves no node of its own. */
 export function readParens(cursor: Cursor, mode: Mode): Expression {
   const start = cursor.at;
   return inside(cursor, "the parentheses", () => {
@@ -67,7 +67,7 @@ function statementAhead(cursor: Cursor): boolean {
   return isDef || bindingAhead(cursor) !== undefined;
 }
 
-/** `[a, *b]` or `[e for p in source if condition]`. */
+/** Parses `[a, *b]` or `[e for p in source if condition]`. */
 export function readList(cursor: Cursor, mode: Mode): Expression {
   const start = cursor.at;
   return inside(cursor, "the list", () => {
@@ -94,7 +94,7 @@ function readListItem(cursor: Cursor, mode: Mode): ListItem {
   return { tag, value: cursor.rules.expression(cursor, plainMode(mode.indent)) };
 }
 
-/** `{k: v, ...}` or `{k: v for p in source if condition}`. */
+/** Parses `{k: v, ...}` or `{k: v for p in source if condition}`. */
 export function readDict(cursor: Cursor, mode: Mode): Expression {
   const start = cursor.at;
   return inside(cursor, "the dict", () => {
@@ -125,7 +125,7 @@ function readEntry(
   return { key, value: cursor.rules.expression(cursor, headMode(mode.indent)) };
 }
 
-/** Whether `for` stands here after white space. */
+/** Tells whether `for` stands here after white space. */
 function forFollows(cursor: Cursor): boolean {
   const at = afterBlank(cursor.text, cursor.at);
   return at > cursor.at && isWordAt(cursor.text, at, "for");
@@ -174,7 +174,7 @@ function comprehensionHint(cursor: Cursor): string | undefined {
   return "Put parentheses around a conditional inside a comprehension's `for` or `if`.";
 }
 
-/** `Money { cents: 5, currency, ..base }`; the cursor is behind the constructor's name. */
+/** Parses `Money { cents: 5, currency, ..base }`; the cursor is behind the constructor's name. */
 export function readRecord(cursor: Cursor, mode: Mode, name: Name): Expression {
   const { start } = name.region;
   return inside(cursor, `the fields of \`${name.text}\``, () => {

@@ -31,7 +31,7 @@ import { readBindPattern, readMatchPattern } from "./pattern.ts";
 
 type Condition = { readonly condition: Expression; readonly body: Expression };
 
-/** `if` with its `elif`s and the `else`, which is never missing. */
+/** Parses `if` with its `elif`s and the `else`, which is never missing. */
 export function readIf(cursor: Cursor, mode: Mode): Expression {
   const start = cursor.at;
   return insideOpenEnded(cursor, "the `if`", () => {
@@ -60,7 +60,7 @@ function readCondition(cursor: Cursor, mode: Mode, word: string): Condition {
   };
 }
 
-/** The `:` that ends the head of a construct. */
+/** Parses the `:` that ends the head of a construct. */
 function readColon(cursor: Cursor, word: string): void {
   skipSpaces(cursor);
   const hint = `A \`:\` stands between \`${word}\` and what belongs to it.`;
@@ -94,7 +94,7 @@ function moveToAlternative(
   return line.indent;
 }
 
-/** `match`, `recur` or `loop`: the word has been seen and stands at the cursor. */
+/** Parses a `match`, `recur` or `loop`, starting at the keyword. */
 export function readMatch(
   cursor: Cursor,
   mode: Mode,
@@ -159,7 +159,7 @@ function readGuard(cursor: Cursor, mode: Mode): Expression | undefined {
 
 const parameters: Brackets = { open: "(", close: ")", construct: "the parameters" };
 
-/** `x -> e`, `(x, y) -> e`: a lambda has been seen ahead. */
+/** Parses `x -> e` or `(x, y) -> e`. */
 export function readLambda(cursor: Cursor, mode: Mode): Expression {
   const start = cursor.at;
   return insideOpenEnded(cursor, "the lambda", () => {

@@ -6,8 +6,8 @@ import { plainHintAt, sureHintAt } from "./hint.ts";
 import type { Keyword } from "./keyword.ts";
 
 /**
- * A place in a text and what has been opened before it. The one mutable thing of this phase: readers
- * move `at` forward and never back, except over spaces that turned out to lead nowhere.
+ * The parser's state: its offset in the text and the open constructs. The parser never backtracks,
+ * except over white space.
  */
 export type Cursor = {
   readonly text: string;
@@ -27,7 +27,7 @@ export type Cursor = {
 
 type Construct = { readonly construct: string; readonly start: number };
 
-/** The two rules that everything inside an expression leads back to. They arrive here because files must not import in a circle. */
+/** The two recursive entry points of the grammar, passed here to avoid an import cycle. */
 type Rules = {
   readonly expression: (cursor: Cursor, mode: Mode) => Expression;
   /** A block whose first statement begins at the cursor, at the indent of the mode. */
@@ -53,7 +53,7 @@ export function plainMode(indent: string): Mode {
   return { indent, annotation: true, ternary: "allowed", matchesElse: true };
 }
 
-/** The same place before a `:` that is not an annotation. */
+/** Returns the mode for an expression that is followed by a `:` other than an annotation. */
 export function headMode(indent: string): Mode {
   return { indent, annotation: false, ternary: "allowed", matchesElse: true };
 }
@@ -72,8 +72,7 @@ export function cursorOf(text: string, rules: Rules): Cursor {
 }
 
 /**
- * Constructs inside one another. Every level takes about fifteen frames of the stack of this phase, and the
- * phases after it recurse over the same tree.
+ * The deepest nesting. Each level takes about fifteen stack frames here, and later phases recurse too.
  */
 const nestingMax = 250;
 
@@ -163,7 +162,7 @@ function constructAt(cursor: Cursor, at: number): ParseProblem["inside"] {
   };
 }
 
-/** Two braces after a dollar come from a template of something else: no such expression begins so. */
+/** Returns a hint for `${{`, which usually comes from another template language. */
 function templateHint(cursor: Cursor): string | undefined {
   const isTemplate = cursor.open.some(({ start }) => cursor.text.startsWith("${{", start));
   return isTemplate ? "A plain `$` before a brace in a string is written `\\$`." : undefined;
@@ -197,7 +196,7 @@ export function regionFrom(cursor: Cursor, start: number): Region {
   return { start, end: cursor.at };
 }
 
-/** Whether the word stands here and spaces follow it. */
+/** Tells whether the word stands here and spaces follow it. */
 export function atKeyword(cursor: Cursor, word: Keyword): boolean {
   return startsWith(cursor, word) && isSpace(cursor.text[cursor.at + word.length]);
 }
@@ -207,7 +206,7 @@ export function takeKeyword(cursor: Cursor, word: Keyword): boolean {
   return atKeyword(cursor, word) && takeWord(cursor, word);
 }
 
-/** Like `atKeyword`, where nothing but the keyword can be meant: it may also be all of its line. */
+/** Works like `atKeyword`, but also accepts the word at the end of a line. */
 export function atWord(cursor: Cursor, word: Keyword): boolean {
   const next = cursor.text[cursor.at + word.length];
   return startsWith(cursor, word) && (isSpace(next) || next === "\n" || next === undefined);
@@ -234,7 +233,10 @@ export function skipSpaces(cursor: Cursor): void {
   cursor.at = afterSpaces(cursor.text, cursor.at);
 }
 
-/** The offset after white space, line ends and comments: what may stand between the items of a bracket. */
+/**
+ * Returns the offset after white space, line ends and comments: what may stand between the items of a
+ * bracket.
+ */
 export function afterBlank(text: string, at: number): number {
   let end = at;
   for (;;) {
@@ -249,7 +251,7 @@ export function skipBlank(cursor: Cursor): void {
   cursor.at = afterBlank(cursor.text, cursor.at);
 }
 
-/** The offset of the `\n` that ends the line, or of the end of the text. */
+/** Returns the offset of the `\n` that ends the line, or of the end of the text. */
 export function lineEnd(text: string, at: number): number {
   const end = text.indexOf("\n", at);
   return end === -1 ? text.length : end;

@@ -1,4 +1,7 @@
-/** Expressions from the loosest form to the tightest: ternary, operators, `matches`, annotation, application. */
+/**
+ * Parses expressions, from the loosest form to the tightest: ternary, operators, `matches`, annotation,
+ * application.
+ */
 import type { Expression } from "../tree/syntax.ts";
 import { readAtom } from "./atom.ts";
 import {
@@ -24,7 +27,7 @@ import { operatorAt, reduceChain } from "./operator.ts";
 import { readMatchPattern } from "./pattern.ts";
 import { readType } from "./type-ref.ts";
 
-/** An expression without the bindings of a block: what may stand on the right of `=`. */
+/** Parses an expression without the bindings of a block: what may stand on the right of `=`. */
 export function readExpression(cursor: Cursor, mode: Mode): Expression {
   const start = cursor.at;
   const plain = readOperations(cursor, mode);
@@ -79,7 +82,7 @@ function failWithoutElse(cursor: Cursor): never {
   return fail(cursor, "`else` on the same line", { hint });
 }
 
-/** Whether spaces, the word and spaces stand here. Does not move. */
+/** Tells whether spaces, the word and spaces stand here. Does not move. */
 function spacesThenKeyword(cursor: Cursor, word: Keyword): boolean {
   const at = afterSpaces(cursor.text, cursor.at);
   if (at === cursor.at || !cursor.text.startsWith(word, at)) return false;
@@ -177,7 +180,7 @@ function readAnnotated(cursor: Cursor, mode: Mode): Expression {
   return { tag: "annotated", value, type, region: regionFrom(cursor, start) };
 }
 
-/** An atom and the calls behind it. */
+/** Parses an atom and the calls behind it. */
 function readApplied(cursor: Cursor, mode: Mode): Expression {
   const start = cursor.at;
   let value = readAtom(cursor, mode);
@@ -230,7 +233,7 @@ function methodFollows(cursor: Cursor): boolean {
   return /^\.[a-zA-Z_`(]/.test(cursor.text.slice(cursor.at, cursor.at + 2));
 }
 
-/** `.name(args)` or `.(expression)(args)`. */
+/** Parses `.name(args)` or `.(expression)(args)`. */
 function readMethod(cursor: Cursor, mode: Mode, receiver: Expression, start: number): Expression {
   cursor.at += 1;
   const fn = startsWith(cursor, "(") ? readFunction(cursor, mode) : readMethodName(cursor);

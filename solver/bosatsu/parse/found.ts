@@ -1,4 +1,4 @@
-/** What stands at an offset, in words, and where it ends. */
+/** Describes the token at an offset for a syntax error, and returns where it ends. */
 export function foundAt(
   text: string,
   at: number,
@@ -15,7 +15,7 @@ export function foundAt(
   return { found: named(character, codePoint), end };
 }
 
-/** Characters that look like nothing, or like another one, are told by their number. */
+/** Names a character, with its code point if it is invisible or not ASCII. */
 function named(character: string, codePoint: number): string {
   if (character === " ") return "a space";
   if (character === "\t") return "a tab";

@@ -1,4 +1,4 @@
-/** What other languages write, and what this one has instead, where a statement can't be read. */
+/** A hint for a syntax error that comes from the habits of another language. */
 
 type Habit = {
   /** The line up to the failure. */

@@ -19,7 +19,7 @@ import { expectLineEnd } from "./layout.ts";
 import { bindingAhead } from "./look-ahead.ts";
 import { expectPackageName, expectUpperName, takeUpperName, takeValueName } from "./name.ts";
 
-/** `package Shop/Ledger`. */
+/** Parses `package Shop/Ledger`. */
 export function readPackageLine(cursor: Cursor): Name {
   if (!takeWord(cursor, "package")) {
     fail(cursor, "`package` and a name", {
@@ -35,7 +35,7 @@ export function importAhead(cursor: Cursor): boolean {
   return atHeaderWord(cursor, "from");
 }
 
-/** `from Shop/Money import Money, add_money as add`. */
+/** Parses `from Shop/Money import Money, add_money as add`. */
 export function readImport(cursor: Cursor): Import {
   const start = cursor.at;
   return inside(cursor, "the import", () => {
@@ -69,7 +69,7 @@ function readImportItem(cursor: Cursor): ImportItem {
   return { name, local: name, upper: upper !== undefined };
 }
 
-/** What is imported keeps its case. */
+/** Parses the name after `as`, which must begin in the same case as the original. */
 function readLocalName(cursor: Cursor, upper: boolean): Name {
   if (upper) return expectUpperName(cursor, "a name with a capital letter");
   return takeValueName(cursor) ?? fail(cursor, "a name with a small letter");
@@ -79,7 +79,7 @@ export function exportAhead(cursor: Cursor): boolean {
   return atHeaderWord(cursor, "export");
 }
 
-/** `export Ledger, Entry(), post`. */
+/** Parses `export Ledger, Entry(), post`. */
 export function readExport(cursor: Cursor): {
   readonly items: readonly ExportItem[];
   readonly region: Import["region"];
@@ -112,7 +112,7 @@ export function exposesAhead(cursor: Cursor): boolean {
   return atHeaderWord(cursor, "exposes");
 }
 
-/** `exposes Shop/Money`, or `exposes ()` for none. */
+/** Parses `exposes Shop/Money`, or `exposes ()` for none. */
 export function readExposes(cursor: Cursor): Exposes {
   const start = cursor.at;
   return inside(cursor, "the exposes", () => {
@@ -131,7 +131,7 @@ function atHeaderWord(cursor: Cursor, word: Keyword): boolean {
   return atWord(cursor, word) && bindingAhead(cursor) === undefined;
 }
 
-/** Items on one line, or in parentheses over several. A comma may follow the last. */
+/** Parses items on one line, or in parentheses over several. A comma may follow the last. */
 function readLineItems<Item>(
   cursor: Cursor,
   brackets: Brackets,

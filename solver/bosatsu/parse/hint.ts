@@ -1,8 +1,8 @@
 import { habitHintAt } from "./habits.ts";
 
-/** Hints that the text around a failure gives, whatever was being read there. */
+/** Hints for syntax errors, derived only from the text around the error. */
 
-/** Mistakes that what stands here makes certain. */
+/** Returns a hint for a mistake that the text identifies with certainty. */
 export function sureHintAt(text: string, at: number): string | undefined {
   const before = lineBefore(text, at);
   const here = text.slice(at, at + 40);
@@ -25,7 +25,7 @@ export function sureHintAt(text: string, at: number): string | undefined {
   return habitHintAt(before, here);
 }
 
-/** Likely causes, when the reader that failed knows none itself. The first that fits counts. */
+/** Returns the first likely cause, for use when the failing rule has no hint. */
 export function plainHintAt(text: string, at: number): string | undefined {
   const before = lineBefore(text, at);
   const here = text.slice(at, at + 20);
@@ -120,7 +120,7 @@ const withinLine: readonly Likely[] = [
   },
 ];
 
-/** Whether the last line of code above ends with an operator. */
+/** Tells whether the last line of code above ends with an operator. */
 function afterOperator(text: string, at: number): boolean {
   const above = text.slice(0, text.lastIndexOf("\n", at - 1) + 1).trimEnd();
   return /[-/%*+<>!$&^|?~.=]$/.test(above);

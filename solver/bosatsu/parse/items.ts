@@ -18,8 +18,8 @@ export type Items<Item> = {
 };
 
 /**
- * Items between brackets, separated by commas, one of which may follow the last. Lines may end and
- * comments may stand anywhere between.
+ * Parses items between brackets, separated by commas, one of which may follow the last. Lines may end
+ * and comments may stand anywhere between.
  */
 export function readItems<Item>(
   cursor: Cursor,
@@ -35,7 +35,7 @@ export function readItems<Item>(
   });
 }
 
-/** The rest of such a list, from an item or the closing bracket on. */
+/** Parses the rest of such a list, from an item or the closing bracket on. */
 export function readItemsTo<Item>(
   cursor: Cursor,
   close: string,
@@ -50,7 +50,10 @@ export function readItemsTo<Item>(
   return { items, trailing };
 }
 
-/** After an item: whether a comma stood there. Without one the closing bracket must follow. */
+/**
+ * Skips a comma after an item, and returns whether there was one. Otherwise the closing bracket must
+ * follow.
+ */
 export function readComma(cursor: Cursor, close: string): boolean {
   skipBlank(cursor);
   const comma = take(cursor, ",");

@@ -1,6 +1,6 @@
-/** The words of the language: what the reader takes, and what a highlighter shows as such. */
+/** The keywords, shared by the parser and the highlighter. */
 
-/** No variable when a space follows. */
+/** Never a variable when a space follows. */
 export const reservedWords = [
   "def",
   "elif",

@@ -1,4 +1,4 @@
-/** Blocks are lines that begin with the very same white space; indents are compared as text. */
+/** Parses indentation. The lines of a block begin with the same white space, compared as text. */
 import {
   afterSpaces,
   type Cursor,
@@ -18,12 +18,12 @@ type CodeLine = {
   readonly comments: readonly { readonly indent: string; readonly at: number }[];
 };
 
-/** The next line that holds more than a comment. */
+/** Returns the next line that holds more than a comment. */
 export function nextCodeLine(text: string, from: number): CodeLine | undefined {
   return codeLineFrom(text, lineEnd(text, from) + 1);
 }
 
-/** The same, where the line that begins at the offset may itself be the one. */
+/** Returns the first line of code at or after `lineStart`. */
 export function codeLineFrom(text: string, lineStart: number): CodeLine | undefined {
   const comments: { indent: string; at: number }[] = [];
   let grouped = false;
@@ -44,7 +44,7 @@ export function codeLineFrom(text: string, lineStart: number): CodeLine | undefi
   return undefined;
 }
 
-/** Moves over spaces; whether the line ends there. */
+/** Skips spaces, and tells whether the line ends there. */
 export function atLineEnd(cursor: Cursor): boolean {
   skipSpaces(cursor);
   const character = cursor.text[cursor.at];
@@ -102,7 +102,7 @@ export function isDeeper(indent: string, outer: string): boolean {
   return indent.length > outer.length && indent.startsWith(outer);
 }
 
-/** Two indents that look alike and are not are the cause of what goes wrong at the line. */
+/** Fails if a line mixes tabs and spaces differently from the lines above. */
 export function refuseMixedIndent(
   cursor: Cursor,
   line: CodeLine | undefined,
@@ -120,7 +120,7 @@ export function refuseMixedIndent(
   });
 }
 
-/** The block that an opener opens. */
+/** Parses the block after a `:` or `->`. */
 export function readBlock(cursor: Cursor, mode: Mode, what: string) {
   return readOpened(cursor, mode, what, (inner, onOwnLines) => {
     const block = cursor.rules.block(cursor, inner);
@@ -129,7 +129,7 @@ export function readBlock(cursor: Cursor, mode: Mode, what: string) {
   });
 }
 
-/** The value of a binding: an expression, which may stand deeper on the next line. */
+/** Parses the value of a binding: an expression, which may stand deeper on the next line. */
 export function readValue(cursor: Cursor, mode: Mode) {
   return readOpened(cursor, plainMode(mode.indent), "an expression", (inner, onOwnLines) => {
     const value = cursor.rules.expression(cursor, inner);
@@ -138,7 +138,7 @@ export function readValue(cursor: Cursor, mode: Mode) {
   });
 }
 
-/** A block has ended with its value: a further line at its indent, or deeper, belongs to nothing. */
+/** Fails if another line follows a block's value at the same indent or deeper. */
 function refuseMoreLines(cursor: Cursor, indent: string): void {
   const { text } = cursor;
   const end = afterSpaces(text, cursor.at);
@@ -165,7 +165,7 @@ export function failIndent(cursor: Cursor, line: CodeLine): never {
   });
 }
 
-/** For a line that begins no statement because it is not at the left edge. */
+/** Fails because a top-level statement is indented. */
 export function failStatementIndent(cursor: Cursor, line: CodeLine): never {
   return fail(cursor, "a statement at the left edge", { at: line.at, found: "an indented line" });
 }

@@ -8,7 +8,7 @@ import { lowerAt, upperAt, valueNameEnd } from "./name.ts";
 import { numberAt } from "./number.ts";
 import { isOperatorCharacter, standsAlone } from "./operator.ts";
 
-/** `=` or `<-` when a pattern and then one of them begin here. */
+/** Returns `=` or `<-` when a pattern and then one of them begin here. */
 export function bindingAhead(cursor: Cursor): "=" | "<-" | undefined {
   const end = patternEnd(cursor, cursor.at);
   if (end === -1) return undefined;
@@ -17,19 +17,21 @@ export function bindingAhead(cursor: Cursor): "=" | "<-" | undefined {
   return standsAlone(cursor.text, at, "<-") ? "<-" : undefined;
 }
 
-/** Whether a lambda begins here: a pattern, then `->`. */
+/** Tells whether a lambda begins here: a pattern, then `->`. */
 export function lambdaAhead(cursor: Cursor): boolean {
   const end = patternEnd(cursor, cursor.at);
   return end !== -1 && standsAlone(cursor.text, afterSpaces(cursor.text, end), "->");
 }
 
-/** Whether the `(` at the cursor and its `)` stand directly before the `->` of a lambda. */
+/** Tells whether the `(` at the cursor and its `)` stand directly before the `->` of a lambda. */
 export function parametersAhead(cursor: Cursor): boolean {
   const end = bracketEnd(cursor, cursor.at);
   return end !== -1 && standsAlone(cursor.text, afterSpaces(cursor.text, end), "->");
 }
 
-/** A `|` between patterns, and not the beginning of an operator. A signed number may follow. */
+/**
+ * Recognizes a `|` between patterns, and not the beginning of an operator. A signed number may follow.
+ */
 export function isUnionBar(text: string, at: number): boolean {
   if (text[at] !== "|") return false;
   const next = text[at + 1];
@@ -55,14 +57,14 @@ function patternEnd(cursor: Cursor, start: number): number {
   return end;
 }
 
-/** After `: Type`, if there is one; -1 if a `:` stands here and no type follows. */
+/** Returns the offset after an optional `: Type`, or -1 if a `:` has no type. */
 function annotationEnd(cursor: Cursor, at: number): number {
   const colon = afterSpaces(cursor.text, at);
   if (cursor.text[colon] !== ":") return at;
   return typeEnd(cursor, afterSpaces(cursor.text, colon + 1));
 }
 
-/** A pattern with all its `as` names, without `|`. */
+/** Returns the end of a pattern with all its `as` names, without `|`. */
 function alternativeEnd(cursor: Cursor, start: number): number {
   const { text } = cursor;
   let end = primaryEnd(cursor, start);
@@ -142,7 +144,7 @@ type Scan = {
   readonly stack: OpenBracket[];
 };
 
-/** The offset after the bracket or string that begins here, or -1 when it does not end well. */
+/** Returns the offset after the bracket or string that begins here, or -1 when it does not end well. */
 function bracketEnd(cursor: Cursor, start: number): number {
   const known = cursor.ends.get(start);
   if (known !== undefined) return known;

@@ -24,7 +24,7 @@ function wordAt(word: RegExp, text: string, at: number): string | undefined {
   return word.exec(text)?.[0];
 }
 
-/** Where the name of a value that begins here ends, or -1. A backticked one must be closed. */
+/** Returns where the name of a value that begins here ends, or -1. A backticked one must be closed. */
 export function valueNameEnd(text: string, at: number): number {
   const operatorEnd = operatorNameEnd(text, at);
   if (operatorEnd !== -1) return operatorEnd;
@@ -34,7 +34,7 @@ export function valueNameEnd(text: string, at: number): number {
   return backticked === undefined ? -1 : at + backticked.length;
 }
 
-/** `operator` and a token after spaces. */
+/** Returns the end of a name such as `operator +`, or -1. */
 function operatorNameEnd(text: string, at: number): number {
   const word: Keyword = "operator";
   if (!text.startsWith(word, at) || !isSpace(text[at + word.length])) return -1;
@@ -43,7 +43,10 @@ function operatorNameEnd(text: string, at: number): number {
   return token === undefined ? -1 : tokenStart + token.length;
 }
 
-/** The name of a value, if one begins here. `operator +` and backticks around `+` give the same text. */
+/**
+ * Parses the name of a value, if one begins here. `operator +` and backticks around `+` give the same
+ * text.
+ */
 export function takeValueName(cursor: Cursor): Name | undefined {
   const start = cursor.at;
   const { text } = cursor;
@@ -71,7 +74,7 @@ export function expectUpperName(cursor: Cursor, what: string): Name {
   return takeUpperName(cursor) ?? fail(cursor, what, { hint: caseHint(cursor, "upper") });
 }
 
-/** A type variable. */
+/** Parses a type variable. */
 export function expectLowerName(cursor: Cursor, what: string): Name {
   const name = taken(cursor, lowerAt(cursor.text, cursor.at));
   return name ?? fail(cursor, what, { hint: caseHint(cursor, "lower") });
@@ -93,7 +96,7 @@ function caseHint(cursor: Cursor, wanted: "lower" | "upper"): string | undefined
     : `Types, constructors and packages begin with a capital letter: \`${first.toUpperCase()}${rest}\`.`;
 }
 
-/** `Shop/Ledger`. */
+/** Parses a name such as `Shop/Ledger`. */
 export function expectPackageName(cursor: Cursor): Name {
   const start = cursor.at;
   expectUpperName(cursor, "the name of a package, such as `Shop/Ledger`");

@@ -11,7 +11,7 @@ const float = new RegExp(
 const int =
   /([+-]?)(0[bB]_?[01](?:_?[01])*|0[oO]_?[0-7](?:_?[0-7])*|0[xX]_?[0-9a-fA-F](?:_?[0-9a-fA-F])*|0|[1-9](?:_?[0-9])*)/y;
 
-/** The number that begins here, sign included. */
+/** Returns the number that begins here, sign included. */
 export function numberAt(
   text: string,
   at: number,

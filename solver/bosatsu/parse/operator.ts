@@ -5,7 +5,10 @@ export function isOperatorCharacter(character: string | undefined): boolean {
   return character !== undefined && character !== "" && characters.includes(character);
 }
 
-/** The longest run of operator characters here, unless it is `.`, `=`, `<-` or `->`, which mean something else. */
+/**
+ * Returns the longest run of operator characters here, unless it is `.`, `=`, `<-` or `->`, which mean
+ * something else.
+ */
 export function operatorAt(text: string, at: number): string | undefined {
   let end = at;
   while (isOperatorCharacter(text[end])) end += 1;
@@ -14,12 +17,14 @@ export function operatorAt(text: string, at: number): string | undefined {
   return reserved.includes(token) ? undefined : token;
 }
 
-/** Whether the token stands here as itself and not as the beginning of an operator. */
+/** Tells whether the token stands here as itself and not as the beginning of an operator. */
 export function standsAlone(text: string, at: number, token: "=" | "<-" | "->"): boolean {
   return text.startsWith(token, at) && !isOperatorCharacter(text[at + token.length]);
 }
 
-/** Whether `left` binds tighter than `right`. A longer operator is tighter than its own beginning. */
+/**
+ * Tells whether `left` binds tighter than `right`. A longer operator is tighter than its own beginning.
+ */
 export function isTighter(left: string, right: string): boolean {
   const shared = Math.min(left.length, right.length);
   for (let index = 0; index < shared; index += 1) {

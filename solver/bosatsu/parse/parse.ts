@@ -18,7 +18,7 @@ import { codeLineFrom, failStatementIndent, nextCodeLine } from "./layout.ts";
 import { attempt } from "./recovery.ts";
 import { readStatement } from "./statement.ts";
 
-/** Of one file, in UTF-16 code units. */
+/** The longest source file, in UTF-16 code units. */
 export const sourceLengthMax = 2 ** 20;
 
 /**
@@ -74,7 +74,7 @@ function toFirstLine(cursor: Cursor): void {
 
 type Read = <Product>(readOne: (cursor: Cursor) => Product) => Product | undefined;
 
-/** Goes to the next line of code at the left edge; whether there is one. */
+/** Moves to the next top-level statement, and returns whether there is one. */
 function moveToStatement(cursor: Cursor, read: Read): boolean {
   for (;;) {
     if (cursor.at === 0 || cursor.text[cursor.at - 1] === "\n") {

@@ -23,7 +23,10 @@ import { readAnnotation } from "./type-ref.ts";
 const parens: Brackets = { open: "(", close: ")", construct: "the pattern in parentheses" };
 const list: Brackets = { open: "[", close: "]", construct: "the list pattern" };
 
-/** A pattern in a place where `: Type` may follow: bindings, parameters, anything inside brackets. */
+/**
+ * Parses a pattern in a place where `: Type` may follow: bindings, parameters, anything inside
+ * brackets.
+ */
 export function readBindPattern(cursor: Cursor): Pattern {
   const start = cursor.at;
   const pattern = readMatchPattern(cursor);
@@ -33,7 +36,9 @@ export function readBindPattern(cursor: Cursor): Pattern {
   return { tag: "annotated", pattern, type, region: regionFrom(cursor, start) };
 }
 
-/** A pattern after `case` or `matches`: alternatives, but no annotation, since `:` ends the head. */
+/**
+ * Parses a pattern after `case` or `matches`: alternatives, but no annotation, since `:` ends the head.
+ */
 export function readMatchPattern(cursor: Cursor): Pattern {
   return inside(cursor, "the pattern", () => {
     const start = cursor.at;
@@ -50,7 +55,7 @@ export function readMatchPattern(cursor: Cursor): Pattern {
   });
 }
 
-/** A pattern with its `as` names. */
+/** Parses a pattern with its `as` names. */
 function readNamed(cursor: Cursor): Pattern {
   const start = cursor.at;
   let pattern = readPrimary(cursor);
@@ -124,7 +129,7 @@ function readListItem(cursor: Cursor): ListPatternItem {
   return { tag: "glob", name, region: regionFrom(cursor, start) };
 }
 
-/** A name, or nothing for `_`. */
+/** Parses a name, or nothing for `_`. */
 function readGlobName(cursor: Cursor): Name | undefined {
   if (takeWildcard(cursor)) return undefined;
   return expectValueName(cursor, "a name or `_`");
@@ -200,7 +205,7 @@ function readFieldPattern(cursor: Cursor): { readonly name: Name; readonly patte
   return { name, pattern: { tag: "name", name: name.text, region: name.region } };
 }
 
-/** Items of which the last may be `...`, the comma before it being optional. At least one of either. */
+/** Parses a non-empty list of items that may end in `...`, with or without a comma before it. */
 function readPartial<Item>(
   cursor: Cursor,
   { open, close, construct }: Brackets,

@@ -30,7 +30,7 @@ export function attempt<Product>(
   }
 }
 
-/** The first line at the left edge, from the offset on, that looks like a new statement. */
+/** Returns the first line at the left edge, from the offset on, that looks like a new statement. */
 function nextStart(text: string, from: number): number {
   const start = /^(?!(?:case|elif|else)\b)[a-zA-Z_([`"']/gm;
   start.lastIndex = from;

@@ -16,7 +16,7 @@ import { lowerAt, upperAt } from "./name.ts";
 import { standsAlone } from "./operator.ts";
 import { readAlias, readEnum, readExternal, readStruct } from "./type-declaration.ts";
 
-/** A statement at the left edge, up to the end of its line. */
+/** Parses a statement at the left edge, up to the end of its line. */
 export function readStatement(cursor: Cursor): Statement {
   const statement = readAnnounced(cursor) ?? readTopBinding(cursor);
   expectLineEnd(cursor);
@@ -53,7 +53,7 @@ function readTopBinding(cursor: Cursor): Statement {
   return failStatement(cursor);
 }
 
-/** Nothing that could be a statement begins here: look closer for the reason. */
+/** Fails with the best explanation of why no statement begins here. */
 function failStatement(cursor: Cursor): never {
   const start = cursor.at;
   const word = lowerAt(cursor.text, start);

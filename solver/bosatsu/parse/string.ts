@@ -76,7 +76,7 @@ function unterminated(cursor: Cursor, start: number, quote: string): never {
   });
 }
 
-/** Text between backticks, which is a name. */
+/** Parses text between backticks, which is a name. */
 export function readBackticked(cursor: Cursor): string {
   const start = cursor.at;
   cursor.at += 1;
@@ -93,7 +93,7 @@ export function readBackticked(cursor: Cursor): string {
   return text;
 }
 
-/** `.'x'`: exactly one code point. The cursor is at the dot. */
+/** Parses `.'x'`: exactly one code point. The cursor is at the dot. */
 export function readCharLiteral(cursor: Cursor): string {
   const start = cursor.at;
   const quote = cursor.text.charAt(start + 1);
@@ -124,7 +124,7 @@ const namedEscapes: ReadonlyMap<string, string> = new Map([
   ["\n", ""],
 ]);
 
-/** One code point as it is, or what an escape stands for. */
+/** Parses one code point as it is, or what an escape stands for. */
 function readCharacter(cursor: Cursor): string {
   const codePoint = cursor.text.codePointAt(cursor.at);
   if (codePoint === undefined) return fail(cursor, "a character");

@@ -30,7 +30,7 @@ const fieldBrackets: Brackets = {
   emptyHint: "What has no fields has no parentheses either.",
 };
 
-/** The cursor is at the word `struct`. */
+/** Parses a `struct`, starting at the keyword. */
 export function readStruct(cursor: Cursor): Statement {
   const start = cursor.at;
   return insideOpenEnded(cursor, "the `struct`", () => {
@@ -63,7 +63,7 @@ function readField(cursor: Cursor): Field {
   return { name, type, default: value, region: regionFrom(cursor, start) };
 }
 
-/** The cursor is at the word `enum`. */
+/** Parses an `enum`, starting at the keyword. */
 export function readEnum(cursor: Cursor): Statement {
   const start = cursor.at;
   return insideOpenEnded(cursor, "the `enum`", () => {
@@ -80,7 +80,10 @@ export function readEnum(cursor: Cursor): Statement {
   });
 }
 
-/** Variants with commas or line ends between them. Only after the last may a comment end the line. */
+/**
+ * Parses variants with commas or line ends between them. Only after the last may a comment end the
+ * line.
+ */
 function readVariants(cursor: Cursor, mode: Mode): readonly Variant[] {
   const variants: Variant[] = [];
   do {
@@ -114,7 +117,7 @@ function readVariant(cursor: Cursor): Variant {
   return { name, typeParameters, fields, region: regionFrom(cursor, start) };
 }
 
-/** `type Name[a] = Type`, of which the first word and a capital letter have been seen. */
+/** Parses `type Name[a] = Type`. */
 export function readAlias(cursor: Cursor): Statement {
   const start = cursor.at;
   return insideOpenEnded(cursor, "the `type`", () => {
@@ -136,7 +139,7 @@ const parameterBrackets: Brackets = {
   required: "a parameter",
 };
 
-/** The cursor is at the word `external`. */
+/** Parses an `external`, starting at the keyword. */
 export function readExternal(cursor: Cursor): Statement {
   const start = cursor.at;
   return insideOpenEnded(cursor, "the `external`", () => {

@@ -32,7 +32,7 @@ const typeParameters: Brackets = {
   required: "a type variable",
 };
 
-/** A type. Parentheses that only group leave no node. */
+/** Parses a type. Parentheses that only group leave no node. */
 export function readType(cursor: Cursor): TypeRef {
   // The parameters of each arrow, left to right: `a -> b -> c` is `a -> (b -> c)`.
   const arrows: { readonly params: readonly TypeRef[]; readonly start: number }[] = [];
@@ -63,7 +63,7 @@ type TypeStep = {
   readonly arrow: boolean;
 };
 
-/** One side of an arrow, and whether an arrow follows. */
+/** Parses one side of a function type, and the arrow if one follows. */
 function readTypeStep(cursor: Cursor): TypeStep {
   const start = cursor.at;
   const quantified = readQuantified(cursor);
@@ -129,12 +129,12 @@ function readTypeApply(cursor: Cursor, fn: TypeRef, start: number): TypeRef {
   return { tag: "apply", fn, args: items, region: regionFrom(cursor, start) };
 }
 
-/** `[a, b: +*]` of a struct, an enum, a variant or an alias, if it is there. */
+/** Parses `[a, b: +*]` of a struct, an enum, a variant or an alias, if it is there. */
 export function readDeclaredParameters(cursor: Cursor): readonly TypeParameter[] | undefined {
   return readParameters(cursor, readParameterKind);
 }
 
-/** `[a, f: * -> *]` of a def, if it is there. */
+/** Parses `[a, f: * -> *]` of a def, if it is there. */
 export function readDefParameters(cursor: Cursor): readonly TypeParameter[] | undefined {
   return readParameters(cursor, readPlainKind);
 }
@@ -224,7 +224,7 @@ function takeVariance(cursor: Cursor): VarianceRef | undefined {
   return take(cursor, "\u{1F47B}") ? "phantom" : undefined;
 }
 
-/** `: Type` after spaces, if a colon stands there. */
+/** Parses `: Type` after spaces, if a colon stands there. */
 export function readAnnotation(cursor: Cursor): TypeRef | undefined {
   const end = cursor.at;
   skipSpaces(cursor);

@@ -6,7 +6,7 @@ import type { CheckedPackage } from "../tree/checked.ts";
 import type { ConstructorDeclaration, TypeDeclaration } from "../tree/core.ts";
 import type { Region } from "../tree/source.ts";
 
-/** What a package offers, in the order of its source. */
+/** The API documentation of a package, in source order. */
 export type Reference = {
   readonly package: string;
   /** What the comment at the top of the file says. */
@@ -87,7 +87,7 @@ function fieldsOf(declared: ConstructorDeclaration | undefined): string {
   return fields.length === 0 ? hidden : `${hidden}(${written.join(", ")})`;
 }
 
-/** Names before a `:` in the first brackets of a `def`; a pattern without a name is left out. */
+/** Returns the parameter names of a `def`'s first group, and skips other patterns. */
 function parametersAt(text: string, region: Region, name: string): readonly string[] {
   const { end } = nameWithin(text, region, name);
   const list = /^(?:\[[^(]*?\])?\(([^()]*(?:\([^()]*\)[^()]*)*)\)/.exec(

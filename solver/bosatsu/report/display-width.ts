@@ -1,6 +1,7 @@
 /**
- * How many columns a terminal gives to a text in a fixed-width font: 2 for East Asian wide characters
- * and emoji (Unicode Standard Annex 11, classes W and F), 0 for combining marks and joiners, else 1.
+ * Returns how many columns a terminal gives to a text in a fixed-width font: 2 for East Asian wide
+ * characters and emoji (Unicode Standard Annex 11, classes W and F), 0 for combining marks and joiners,
+ * else 1.
  */
 export function displayWidth(text: string): number {
   let width = 0;

@@ -1,6 +1,6 @@
 import type { Kind, Variance } from "../tree/type.ts";
 
-/** A kind as one would write it: `+* -> *`. */
+/** Returns a kind as one would write it: `+* -> *`. */
 export function kindText(kind: Kind): string {
   if (kind.tag === "star") return "*";
   const argument = kindText(kind.argument);

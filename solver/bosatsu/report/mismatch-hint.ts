@@ -3,7 +3,7 @@ import type { Type } from "../tree/type.ts";
 import { asFunction, predef, unapply } from "../tree/type.ts";
 import { typeMeantBy } from "./other-languages.ts";
 
-/** How two types that do not fit are often made to. */
+/** Suggests a fix for a type mismatch. */
 export function mismatchHint(actual: Type, expected: Type, because: Because): string | undefined {
   return (
     conversionHint(actual, expected, because) ??
@@ -14,7 +14,7 @@ export function mismatchHint(actual: Type, expected: Type, because: Because): st
   );
 }
 
-/** From one basic type to another, by name. */
+/** Hints by the names of the actual and the expected type. */
 const conversions: ReadonlyMap<string, string> = new Map([
   ["Int String", "`int_to_String` makes text of a number."],
   [
@@ -64,7 +64,7 @@ function itemOf(name: string, type: Type): Type | undefined {
   return basicName(head) === name ? args[0] : undefined;
 }
 
-/** The same constant at the head; what is inside may still differ. */
+/** Tells whether two types have the same head. */
 function looksAlike(one: Type, other: Type): boolean {
   const left = unapply(one).head;
   const right = unapply(other).head;
@@ -86,7 +86,7 @@ function callHint(actual: Type, expected: Type): string | undefined {
   }.`;
 }
 
-/** What a rigid variable is, as that is why nothing else fits. */
+/** Explains why a rigid type variable fits no other type. */
 function variableHint(actual: Type, expected: Type): string | undefined {
   const variable = [expected, actual].find((it) => it.tag === "skolem");
   if (variable?.tag !== "skolem") return undefined;

@@ -1,12 +1,12 @@
 /**
- * Says what this language has for names and signs that other languages have. Each is looked up only
- * where the name is unknown here, so a program may still define any of them.
+ * Returns a hint for a name or operator from another language. It is used only for unknown names, so a
+ * program may still define them.
  */
 export function insteadOf(name: string): string | undefined {
   return signs.get(name) ?? words.get(name);
 }
 
-/** The type that is meant by a name of other languages, such as `boolean`, or a small `int`. */
+/** Returns the type that is meant by a name of other languages, such as `boolean`, or a small `int`. */
 export function typeMeantBy(name: string): string | undefined {
   return types.get(name.toLowerCase());
 }
@@ -30,7 +30,7 @@ const types: ReadonlyMap<string, string> = new Map([
   ["optional", "Option"],
 ]);
 
-/** What to write in place of a sign, and how to give the sign that meaning. */
+/** Builds the hint for an operator: what to write instead, and how to define it. */
 const sign = (written: string, instead: string, fn: string) =>
   `Write ${instead}. Or give the sign a meaning here: \`operator ${written} = ${fn}\`.`;
 

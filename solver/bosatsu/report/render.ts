@@ -10,8 +10,8 @@ import { resolveWords } from "./words-resolve.ts";
 import { typeWords } from "./words-type.ts";
 
 /**
- * A problem for people: where it is and its code, what is wrong, the line with carets, how to mend
- * it. `text` is the source at `problem.path`. Lines end in `\n`, the last one too.
+ * Formats a problem: position, code, message, source line with carets, and hint. `text` is the source
+ * at `problem.path`. Every line ends in `\n`.
  */
 export function render(problem: Problem, text: string): string {
   const { line, column } = positionAt(text, problem.region.start);
@@ -28,7 +28,7 @@ export function render(problem: Problem, text: string): string {
   return lines.map((it) => `${it}\n`).join("");
 }
 
-/** What is wrong with a program, in sentences, without the place. */
+/** Returns what is wrong with a program, in sentences, without the place. */
 export function wordsOf(problem: Problem, text: string): Words {
   if (isParse(problem)) return parseWords(problem);
   if (isResolve(problem)) return resolveWords(problem, text);

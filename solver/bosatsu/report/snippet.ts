@@ -8,8 +8,9 @@ const tabStop = 4;
 const shownMax = 400;
 
 /**
- * The first line of a region with carets under it, and a note when the region goes on below. Tabs
- * are shown as spaces, so that the carets stand where the text stands; of a long line there is a part.
+ * Returns the first line of a region with carets under it, and a note when the region goes on below.
+ * Tabs are shown as spaces, so that the carets stand where the text stands; of a long line there is a
+ * part.
  */
 export function snippet(text: string, region: Region): readonly string[] {
   const { line, column } = positionAt(text, region.start);
@@ -40,10 +41,7 @@ function endOfLine(text: string, from: number): number {
   return end === -1 ? text.length : end;
 }
 
-/**
- * Tabs become spaces up to the next stop; other control characters, and those that would turn the rest of
- * the line around, become one visible sign.
- */
+/** Expands tabs, and replaces control and bidirectional characters by a visible sign. */
 function visible(text: string, column: number): string {
   let shown = "";
   let width = column;

@@ -1,4 +1,4 @@
-/** Names joined as in a sentence: "`a`, `b` and `c`", or with another last word. */
+/** Joins names as "`a`, `b` and `c`", or with another last word. */
 export function listed(names: readonly string[], word = "and"): string {
   const quoted = names.map((name) => `\`${name}\``);
   const last = quoted.at(-1) ?? "nothing";
@@ -6,12 +6,12 @@ export function listed(names: readonly string[], word = "and"): string {
   return rest.length === 0 ? last : `${rest.join(", ")} ${word} ${last}`;
 }
 
-/** "Did you mean `fee`?", when there is anything to suggest. */
+/** Returns "Did you mean `fee`?", when there is anything to suggest. */
 export function didYouMean(suggestions: readonly string[]): string | undefined {
   return suggestions.length === 0 ? undefined : `Did you mean ${listed(suggestions, "or")}?`;
 }
 
-/** "1 field", "2 fields". */
+/** Returns "1 field" or "2 fields". */
 export function counted(count: number, thing: string): string {
   return `${count} ${thing}${count === 1 ? "" : "s"}`;
 }

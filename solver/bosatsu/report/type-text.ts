@@ -3,7 +3,7 @@ import type { BoundVariable, Type } from "../tree/type.ts";
 import { asFunction, predef, unapply } from "../tree/type.ts";
 import { kindText } from "./kind-text.ts";
 
-/** A type as one would write it. What is not known is `_`. */
+/** Formats a type as source text, with `_` for unknown parts. */
 export function typeText(type: Type): string {
   return typeSpeller([type])(type);
 }

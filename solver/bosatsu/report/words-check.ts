@@ -9,7 +9,7 @@ import { recursionWords } from "./words-recursion.ts";
 
 type ProblemOf<Code extends CheckProblem["code"]> = Extract<CheckProblem, { readonly code: Code }>;
 
-/** `text` is the source that the problem lies in: another place in it is named by its line. */
+/** Returns the message for a problem of totality, termination or a lint. `text` is its source. */
 export function checkWords(problem: CheckProblem, text: string): Words {
   switch (problem.code) {
     case "NonTotalMatch":

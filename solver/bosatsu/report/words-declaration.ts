@@ -26,7 +26,7 @@ function say(message: string, hint?: string): Words {
   return { message, hint };
 }
 
-/** `line` names another place of the same text. */
+/** Returns the message for a faulty declaration. `line` names the line of a region. */
 export function declarationWords(
   problem: DeclarationProblem,
   line: (region: Region) => string,

@@ -46,7 +46,7 @@ function arity(kind: Kind): number {
   return kind.tag === "star" ? 0 : 1 + arity(kind.result);
 }
 
-/** The type with `Int` for each argument that it lacks. */
+/** Returns the type with `Int` for each argument that it lacks. */
 function example(type: Type, kind: Kind): string {
   const missing = Array.from({ length: arity(kind) }, () => intType);
   return `For example \`${typeText(applyType(type, ...missing))}\`.`;

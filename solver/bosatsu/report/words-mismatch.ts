@@ -7,7 +7,7 @@ import type { Words } from "./words.ts";
 
 type Mismatch = Extract<TypeProblem, { readonly code: "NotUnifiable" | "ContextualTypeError" }>;
 
-/** What it is, what it had to be, and why. */
+/** Returns the message for a type mismatch: the actual type, the expected one, and why it is expected. */
 export function mismatchWords({ actual, expected, because, detail }: Mismatch): Words {
   const spell = typeSpeller([
     actual,

@@ -1,7 +1,7 @@
 import type { ParseProblem } from "../tree/problem-parse.ts";
 import type { Words } from "./words.ts";
 
-/** What was found, what would have been right, and which construct asked for it. */
+/** Returns the message for a syntax error. */
 export function parseWords(problem: ParseProblem): Words {
   const { expected, found, inside, hint } = problem;
   const message = `Expected ${expected}, but found ${found}${insideWords(inside)}.`;

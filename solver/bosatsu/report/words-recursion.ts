@@ -19,7 +19,7 @@ type RecursionCode =
 
 type ProblemOf<Code extends RecursionCode> = Extract<CheckProblem, { readonly code: Code }>;
 
-/** `lineOf` names the line of another place. */
+/** Returns the message for a termination problem. `lineOf` names the line of a region. */
 export function recursionWords(
   problem: ProblemOf<RecursionCode>,
   lineOf: (region: Region) => string,
@@ -190,7 +190,7 @@ function knownText(known: readonly string[]): string {
   return known.length === 0 ? " Nothing is known of it here." : ` Known here: ${listed(known)}.`;
 }
 
-/** For `n - k` it is clear what to ask before the call. */
+/** Suggests the guard or the argument that would make an Int decrease. */
 function intHint({ target, argument, fails }: ProblemOf<"IntRecursionObligationFailed">): string {
   const [, name, step] = /^(\w+) - (\d+)$/.exec(argument) ?? [];
   if (fails === "negative" && name === target && step !== undefined) {

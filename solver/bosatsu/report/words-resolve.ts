@@ -6,7 +6,7 @@ import { counted, didYouMean, listed } from "./suggest.ts";
 import type { Words } from "./words.ts";
 import { declarationWords } from "./words-declaration.ts";
 
-/** `text` is the source that the problem lies in: another place in it is named by its line. */
+/** Returns the message for a problem of name resolution. `text` is its source. */
 export function resolveWords(problem: ResolveProblem, text: string): Words {
   switch (problem.code) {
     case "DuplicatedPackageError":

@@ -99,7 +99,10 @@ function notPolymorphicWords({
   );
 }
 
-/** Whether this is a `Prog`, or gives one when it is called, whose errors have the variable as their type. */
+/**
+ * Tells whether this is a `Prog`, or gives one when it is called, whose errors have the variable as
+ * their type.
+ */
 function isErrorOfProg(type: Type, variable: string): boolean {
   const inner = type.tag === "forall" ? type.body : asFunction(type)?.result;
   if (inner !== undefined) return isErrorOfProg(inner, variable);

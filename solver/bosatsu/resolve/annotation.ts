@@ -7,7 +7,7 @@ import { resolveType } from "./type-ref.ts";
 /** A written type, resolved. */
 type Annotation = { readonly ref: TypeRef; readonly type: Type };
 
-/** A binding's pattern without the type written for the whole of it, and that type. */
+/** Splits `pattern: Type` into the pattern and the resolved type. */
 export function takeAnnotation(
   scope: Scope,
   pattern: Pattern,

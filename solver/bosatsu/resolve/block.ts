@@ -27,7 +27,7 @@ type Step =
       readonly region: Region;
     };
 
-/** Goes down the statements and then back up, so that a long block needs no deep stack here. */
+/** Resolves the statements of a block, in loops, so that a long block needs no deep stack. */
 export function resolveBlock(context: Context, block: ExpressionOf<"block">): Expr {
   return scoped(context.scope, () => {
     const steps = block.statements.map((statement) => resolveStatement(context, statement));
@@ -70,7 +70,10 @@ function bindingStep(context: Context, statement: StatementOf<"binding">): Step 
   };
 }
 
-/** The rest becomes one more argument of a call; a value that is no call is called with it alone. */
+/**
+ * Desugars `p <- e`. The rest of the block becomes the last argument of `e`, or the only one if `e` is
+ * not a call.
+ */
 function leftApplyStep(context: Context, statement: StatementOf<"left-apply">): Step {
   const { pattern, value, region } = statement;
   const resolved = context.expression(value);

@@ -4,8 +4,8 @@ import { partsOf } from "../tree/syntax-parts.ts";
 import { valueNames } from "./definitions.ts";
 
 /**
- * Returns the definition around `region` when `name`, which is defined later, needs that definition in
- * its turn, directly or through others: then no order of the definitions helps.
+ * Detects mutual recursion, for a better message: returns the definition around `region` if the later
+ * definition `name` depends on it.
  */
 export function circleThrough(
   statements: readonly Statement[],

@@ -8,7 +8,9 @@ import { lambda, localExpr } from "./lambda.ts";
 import { predefValue } from "./lookup.ts";
 import { freshLocal } from "./scope.ts";
 
-/** `"a${x}$.{c}"` joins its parts. */
+// Desugars interpolated strings, lists, dicts and comprehensions.
+
+/** Desugars `"a${x}$.{c}"` to `concat_String`. */
 export function resolveInterpolation(
   context: Context,
   { parts, region }: ExpressionOf<"interpolation">,
@@ -32,7 +34,7 @@ export function resolveList(context: Context, { items, region }: ExpressionOf<"l
   return { tag: "list", items: resolved, region };
 }
 
-/** `map_List` where each element yields one item, else `flat_map_List`. */
+/** Desugars to `map_List` where each element yields one item, else `flat_map_List`. */
 export function resolveListComprehension(
   context: Context,
   expression: ExpressionOf<"list-comprehension">,
@@ -78,7 +80,7 @@ export function resolveDict(context: Context, { entries, region }: ExpressionOf<
   return bindings.length === 0 ? dict : { tag: "block", bindings, body: dict, region };
 }
 
-/** A left fold, so that the last of two equal keys wins. */
+/** Desugars to a left fold, so that the last of two equal keys wins. */
 export function resolveDictComprehension(
   context: Context,
   expression: ExpressionOf<"dict-comprehension">,
@@ -96,7 +98,7 @@ export function resolveDictComprehension(
   return call("foldl_List", [source, emptyDict(region), step], region);
 }
 
-/** `(dict, item) -> body`, where the item's pattern is matched inside. */
+/** Builds `(dict, item) -> body`, where the item's pattern is matched inside. */
 function foldStep(context: Context, dict: Local, pattern: Pattern, body: () => Expr): Expr {
   const from = { region: span(pattern.region, dict.region), origin: "for" } as const;
   const item = lambda(context, [pattern], from, body);

@@ -8,10 +8,15 @@ import { resolvePattern } from "./pattern.ts";
 import { isVisiblyTotal, patternNames } from "./pattern-names.ts";
 import { report, scoped } from "./scope.ts";
 
+// Desugars `if`, ternaries and `matches` to `match`.
+
 /** What follows from a condition; `whenTrue` is resolved with the names that the condition binds. */
 type Outcomes = { readonly whenTrue: () => Expr; readonly whenFalse: () => Expr };
 
-/** `if`, a ternary or a comprehension's condition. A whole `e matches p` is a match on `e` itself. */
+/**
+ * Resolves `if`, a ternary or a comprehension's condition. A whole `e matches p` is a match on `e`
+ * itself.
+ */
 export function conditional(
   context: Context,
   condition: Expression,
@@ -22,7 +27,7 @@ export function conditional(
   return complete(whenFalse());
 }
 
-/** All but what follows when the condition does not hold: a long chain is resolved in a loop. */
+/** A conditional that still lacks its `else`, so that a long chain can be built in a loop. */
 type UpToElse = (whenFalse: Expr) => Expr;
 
 function upToElse(
@@ -64,13 +69,13 @@ export function resolveIf(context: Context, expression: ExpressionOf<"if">): Exp
   return branches.reduceRight((whenFalse, complete) => complete(whenFalse), otherwise);
 }
 
-/** The `if` and what follows, or an `elif` from its condition on. */
+/** Returns the `if` and what follows, or an `elif` from its condition on. */
 function regionFrom({ branches, region }: ExpressionOf<"if">, index: number): Region {
   const start = index === 0 ? region.start : branches[index]?.condition.region.start;
   return { start: start ?? region.start, end: region.end };
 }
 
-/** A bare `e matches p [if g]`: True or False. */
+/** Resolves a bare `e matches p [if g]`: True or False. */
 export function resolveMatches(context: Context, expression: ExpressionOf<"matches">): Expr {
   const { scope } = context;
   const { pattern, guard, region } = expression;

@@ -9,7 +9,10 @@ type ConstructorPattern = Extract<Pattern, { readonly tag: "constructor" }>;
 type Positional = Extract<PatternArguments, { readonly style: "positional" }>;
 type Record = Extract<PatternArguments, { readonly style: "record" }>;
 
-/** Puts the patterns into field order. A fault is reported and leaves a wildcard. */
+/**
+ * Resolves a constructor pattern and puts its arguments in field order. After an error, uses a
+ * wildcard.
+ */
 export function resolveConstructorPattern(
   scope: Scope,
   pattern: ConstructorPattern,

@@ -3,7 +3,7 @@ import type { Region } from "../tree/source.ts";
 import type { Expression } from "../tree/syntax.ts";
 import type { Scope } from "./scope.ts";
 
-/** What every rule for sugar needs: the names in scope, and the way back into any expression. */
+/** The context of desugaring: the scope, and the function that resolves subexpressions. */
 export type Context = {
   readonly scope: Scope;
   readonly expression: (expression: Expression) => Expr;

@@ -9,7 +9,7 @@ import { report, scoped } from "./scope.ts";
 import { resolveType } from "./type-ref.ts";
 import { boundVariables, declareVariables, popFrame, pushFrame } from "./type-variables.ts";
 
-/** A def as the lambda that it is; its own name is in scope already. */
+/** Desugars a def to a lambda. Its name must be in scope already. */
 export function resolveDefinition(context: Context, def: Def): Expr {
   const { scope } = context;
   const frame = pushFrame(scope, def.typeParameters === undefined);
@@ -20,7 +20,7 @@ export function resolveDefinition(context: Context, def: Def): Expr {
   return quantified(boundVariables(frame), value);
 }
 
-/** One lambda for each group. */
+/** Builds one lambda for each parameter group. */
 function curried(context: Context, def: Def): Expr {
   const { scope } = context;
   const groups = def.groups.map((group) => bindParameters(scope, group, def.region));
@@ -31,7 +31,7 @@ function curried(context: Context, def: Def): Expr {
   return groups.reduceRight((rest, params) => lambdaOf(params, rest, from), typed);
 }
 
-/** From here on a new variable belongs to a body: nested defs have their own of that name. */
+/** Marks the end of a signature. Nested defs do not share type variables that first appear after it. */
 export function startBody(scope: Scope): void {
   const owner = scope.frames.findLast(({ open }) => open);
   if (owner !== undefined) owner.part = "body";

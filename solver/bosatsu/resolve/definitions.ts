@@ -6,7 +6,10 @@ import { report } from "./scope.ts";
 
 type Defined = { readonly name: string; readonly region: Region };
 
-/** What a package defines anywhere, by statement; for a name defined twice the first one counts. */
+/**
+ * Collects the positions of all names that a package defines. Of duplicate types and constructors, the
+ * first counts.
+ */
 export function definitionsOf({ statements }: PackageSyntax): Definitions {
   const values = new Map<string, Region[]>();
   const types = new Map<string, Region>();
@@ -85,7 +88,7 @@ function reportShadowedExternals(scope: Scope, statements: readonly Statement[])
   }
 }
 
-/** The values that a statement defines. */
+/** Returns the values that a statement defines. */
 export function valueNames(statement: Statement): Iterable<string> {
   switch (statement.tag) {
     case "binding":

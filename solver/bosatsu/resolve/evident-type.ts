@@ -3,7 +3,7 @@ import { literalType } from "../tree/literal-type.ts";
 import type { Type } from "../tree/type.ts";
 import { predef, stringType, tupleType, unitType } from "../tree/type.ts";
 
-/** The type that a pattern shows by itself, without inference, if it shows one. */
+/** Returns a pattern's type if it is known without inference. */
 export function evidentType(pattern: CorePattern): Type | undefined {
   switch (pattern.tag) {
     case "annotated":

@@ -4,7 +4,7 @@ import { nearNames } from "./near-names.ts";
 import type { Scope } from "./scope.ts";
 import { report } from "./scope.ts";
 
-/** What the export line lets out, once everything is defined: only the package's own names. */
+/** Resolves the export list, which may name only the package's own definitions. */
 export function resolveExports(
   scope: Scope,
   { exports }: PackageSyntax,

@@ -18,7 +18,7 @@ import type { Scope } from "./scope.ts";
 import { report } from "./scope.ts";
 import { resolveType } from "./type-ref.ts";
 
-/** The way into expressions for one package. */
+/** Returns the context that resolves one package's expressions. */
 export function contextOf(scope: Scope): Context {
   const context: Context = {
     scope,
@@ -64,7 +64,7 @@ function resolveExpression(context: Context, expression: Expression): Expr {
 
 type Control = ExpressionOf<"if" | "ternary" | "match" | "matches" | "annotated" | "block">;
 
-/** The forms with a flow of their own, and annotations. */
+/** Resolves the forms with a flow of their own, and annotations. */
 function resolveControl(context: Context, expression: Control): Expr {
   const { region } = expression;
   switch (expression.tag) {
@@ -125,7 +125,7 @@ function resolveApply(context: Context, expression: Apply): Expr {
   );
 }
 
-/** What stands at the left of a call: the function, or the value before `.f` or an operator. */
+/** Returns the leftmost part of a call: the function, or the operand before `.f` or an operator. */
 function leftOf({ fn, args, style }: Apply): Expression {
   const [first] = args;
   return style === "call" || first === undefined ? fn : first;

@@ -17,7 +17,7 @@ export type FieldOutcome = Omit<FieldDeclaration, "type"> & {
   readonly made: TopLevel | undefined;
 };
 
-/** A field of a constructor; `names` are all of its fields, which no default may mention. */
+/** Resolves a field of a constructor; `names` are all of its fields, which no default may mention. */
 export function resolveField(
   context: Context,
   owner: string,
@@ -50,7 +50,7 @@ type Owner = {
 
 type Typed = { readonly value: Expression; readonly type: Type; readonly typeRegion: Region };
 
-/** A default is a value of its own, general in the type variables of its field. */
+/** Turns a field's default into a hidden top-level value, generic in the field's type variables. */
 function defaultValue(
   context: Context,
   { owner, field, names }: Owner,
@@ -93,7 +93,7 @@ function variablesOf(
     .map(({ name, kind }) => ({ name, kind }));
 }
 
-/** Says of a name that is unknown in a default why it is: defaults see less than other values. */
+/** Replaces "unknown name" problems in a default by ones that explain what a default may use. */
 function blameDefault(
   scope: Scope,
   field: Field,
@@ -125,7 +125,7 @@ function defaultProblem(field: string, name: string, names: readonly string[]): 
     : { code: "ConstructorDefaultOutOfScope", field, name };
 }
 
-/** What a list says about a parameter. `name` is what core calls it. */
+/** Converts a written type parameter. `name` is its name in the core tree. */
 export function declared(param: TypeParameter, name: string): DeclaredParameter {
   return { name, variance: param.variance, kind: param.kind };
 }

@@ -92,7 +92,7 @@ function openImport(
   });
 }
 
-/** The fault is said once, at the import; a use of the name only makes its value unusable. */
+/** Marks a failed import, so that its uses report no further problems. */
 function poison(scope: Scope, { local, upper }: ImportItem): void {
   if (upper) {
     scope.types.set(local.text, { tag: "poisoned" });

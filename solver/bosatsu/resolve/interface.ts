@@ -1,6 +1,6 @@
 import type { ConstructorDeclaration, ResolvedPackage, TypeDeclaration } from "../tree/core.ts";
 
-/** What a package lets others see, by the names that it gives. */
+/** A package's exports, by name. */
 export type Interface = {
   /** To the unique name of the value. */
   readonly values: ReadonlyMap<string, string>;

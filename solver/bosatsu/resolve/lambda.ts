@@ -21,7 +21,7 @@ export type BoundParameter = {
   readonly pattern: CorePattern | undefined;
 };
 
-/** A function of these patterns. `body` is resolved with their names in scope. */
+/** Resolves a function of these patterns. `body` is resolved with their names in scope. */
 export function lambda(
   { scope }: Context,
   patterns: readonly Pattern[],
@@ -46,7 +46,7 @@ export function bindParameters(
   return patterns.map((pattern) => bindParameter(scope, pattern));
 }
 
-/** The lambda around a body that was resolved with these parameters in scope. */
+/** Returns the lambda around a body that was resolved with these parameters in scope. */
 export function lambdaOf(
   params: readonly BoundParameter[],
   body: Expr,
@@ -87,12 +87,12 @@ function toMatch(pattern: CorePattern): CorePattern | undefined {
   return pattern.tag === "wildcard" ? undefined : pattern;
 }
 
-/** A use of a name that we know, without marking it as used by the program. */
+/** Returns a use of a name that we know, without marking it as used by the program. */
 export function localExpr(local: Local, region: Region): Expr {
   return { tag: "local", id: local.id, name: local.name, region };
 }
 
-/** A match with one branch, as every pattern outside `match` becomes. */
+/** Returns a match with one branch, as every pattern outside `match` becomes. */
 export function matchOne(
   scrutinee: Expr,
   pattern: CorePattern,

@@ -6,7 +6,7 @@ import { nearNames } from "./near-names.ts";
 import type { ConstructorMeaning, Scope } from "./scope.ts";
 import { localOf, report, visibleValues } from "./scope.ts";
 
-/** What a value name means here: the innermost local, else what is defined above or imported. */
+/** Resolves a value name to the innermost local, else to an earlier definition or an import. */
 export function resolveName(scope: Scope, name: string, region: Region): Expr {
   const local = localOf(scope, name);
   if (local !== undefined) {
@@ -50,7 +50,7 @@ function reportUnknownValue(scope: Scope, name: string, region: Region): void {
 
 type KnownConstructor = Extract<ConstructorMeaning, { readonly tag: "constructor" }>;
 
-/** The constructor of this name; an unknown one is reported at `region`. */
+/** Returns the constructor of this name; an unknown one is reported at `region`. */
 export function constructorNamed(
   scope: Scope,
   name: string,
@@ -74,12 +74,12 @@ export function constructorNamed(
   return undefined;
 }
 
-/** A value of Predef that sugar stands for, whatever the program calls by that name. */
+/** Returns a reference to a Predef value for desugaring, even if the program shadows its name. */
 export function predefValue(name: string, region: Region): Expr {
   return { tag: "global", ...predefRef(name), written: name, region };
 }
 
-/** A constructor of Predef that sugar stands for. */
+/** Returns a constructor of Predef that sugar stands for. */
 export function predefConstructor(name: string, region: Region): Expr {
   return { tag: "constructor", ref: predefRef(name), region };
 }

@@ -5,9 +5,9 @@ const suggestionsMax = 3;
 const slipOfCase = 0.5;
 
 /**
- * The candidates nearest to `name`, best first, without duplicates. Near means at most a third of its
- * letters to mend (one for short names, none for a single letter), or the same but for case. Equally near ones stand in
- * code-unit order.
+ * Returns the candidates nearest to `name`, best first, without duplicates. Near means at most a third
+ * of its letters to mend (one for short names, none for a single letter), or the same but for case.
+ * Equally near ones stand in code-unit order.
  */
 export function nearNames(name: string, candidates: Iterable<string>): readonly string[] {
   const limit = name.length === 1 ? slipOfCase : Math.max(1, Math.floor(name.length / 3));
@@ -33,9 +33,9 @@ function byUnits(left: { readonly candidate: string }, right: { readonly candida
 }
 
 /**
- * The fewest insertions, deletions, replacements and swaps of neighbours that turn one text into the
- * other (optimal string alignment, in UTF-16 units). Names whose lengths alone
- * differ by more than `limit` come out as `Infinity`.
+ * Returns the fewest insertions, deletions, replacements and swaps of neighbours that turn one text
+ * into the other (optimal string alignment, in UTF-16 units). Names whose lengths alone differ by more
+ * than `limit` come out as `Infinity`.
  */
 export function editDistance(left: string, right: string, limit: number): number {
   if (Math.abs(left.length - right.length) > limit) return Number.POSITIVE_INFINITY;

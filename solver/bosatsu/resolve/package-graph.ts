@@ -15,9 +15,8 @@ type Existing = {
 const nothingElse: Existing = { paths: new Map(), names: [] };
 
 /**
- * Packages in an order where imports come first; where that leaves a choice, by name. Predef is an
- * import of every other package. Left out are packages declared a second time and packages on an
- * import cycle: nothing can be said about them.
+ * Sorts packages so that imports come first, and otherwise by name. Every package imports Predef.
+ * Reports and drops duplicates and packages on an import cycle.
  */
 export function orderPackages(
   packages: readonly PackageSyntax[],
@@ -59,7 +58,7 @@ function unknownImports(
     });
 }
 
-/** The packages that one package needs, as far as they exist, in code-unit order. */
+/** Returns the packages that one package needs, as far as they exist, in code-unit order. */
 function needs(graph: Graph, name: string): readonly string[] {
   const imports = graph.get(name)?.imports ?? [];
   const implied = name === predef ? [] : [predef];
@@ -119,7 +118,7 @@ function mutual(graph: Graph, left: string, right: string): boolean {
   return there !== undefined && pathBetween(graph, right, left) !== undefined;
 }
 
-/** A shortest path of at least one step, by breadth-first search. */
+/** Returns a shortest path of at least one step, by breadth-first search. */
 function pathBetween(graph: Graph, from: string, to: string): readonly string[] | undefined {
   const before = new Map<string, string>();
   const queue = [from];

@@ -6,7 +6,7 @@ import type {
   StringPatternPart,
 } from "../tree/syntax.ts";
 
-/** The names that a pattern binds, in order of first appearance. */
+/** Returns the names that a pattern binds, in order of first appearance. */
 export function patternNames(pattern: Pattern): ReadonlySet<string> {
   const names = new Set<string>();
   renamePattern(pattern, (name) => {
@@ -16,7 +16,7 @@ export function patternNames(pattern: Pattern): ReadonlySet<string> {
   return names;
 }
 
-/** The same pattern with every other name taken out: it matches the same values. */
+/** Replaces every name in a pattern except `kept` by a wildcard. */
 export function keepOnly(pattern: Pattern, kept: string): Pattern {
   return renamePattern(pattern, (name) => name === kept);
 }

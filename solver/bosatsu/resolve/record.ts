@@ -8,7 +8,7 @@ import { freshLocal, report } from "./scope.ts";
 
 type Record = ExpressionOf<"record">;
 
-/** `Money { cents: 5, ..base }`. A fault is reported and leaves the bare constructor. */
+/** Resolves `Money { cents: 5, ..base }`. A fault is reported and leaves the bare constructor. */
 export function resolveRecord(context: Context, record: Record): Expr {
   const { scope } = context;
   const { text } = record.constructor;
@@ -36,7 +36,10 @@ type Subject = {
   readonly given: ReadonlyMap<string, Expr>;
 };
 
-/** A misspelt field is the fault, and not also the field that is missing for it. */
+/**
+ * Reports unknown fields. Returns whether there were any, so that a misspelt field is not also reported
+ * missing.
+ */
 function reportUnexpected({ scope }: Context, { record, variant }: Subject): boolean {
   const names = variant.fields.map(({ name }) => name);
   const unexpected = record.fields.filter(({ name }) => !names.includes(name.text));
@@ -79,7 +82,7 @@ function construction(
   return fields.length === 0 ? { ...fn, region } : { tag: "apply", fn, args, region };
 }
 
-/** A match on the base that takes out the fields to copy, so type parameters may change. */
+/** Desugars a record update to a match on the base, so that type parameters may change. */
 function update(context: Context, subject: Subject, base: Expr): Expr {
   const { scope } = context;
   const { record, variant, given } = subject;

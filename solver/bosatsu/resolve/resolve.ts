@@ -14,9 +14,9 @@ import type { TypeStatement } from "./type-declaration.ts";
 import { resolveTypeStatement } from "./type-declaration.ts";
 
 /**
- * Finds what every name means and takes all sugar away. `imports` holds the packages that this one
- * imports, by name, and Predef. A fault in a value breaks only that value; a fault in a type
- * declaration stops the package, since anything may depend on it. All faults are reported.
+ * Resolves names and desugars a package into the core tree. `imports` holds its imports and Predef, by
+ * name. An error in a value breaks only that value; one in a type declaration stops the package. All
+ * errors are reported.
  */
 export function resolve(
   syntax: PackageSyntax,
@@ -70,7 +70,7 @@ function emptyScope(syntax: PackageSyntax): Scope {
 type Statements = {
   readonly types: readonly TypeDeclaration[];
   readonly values: readonly TopLevel[];
-  /** False when a type is not what it should be. */
+  /** False after an error in a type declaration or an external. */
   readonly sound: boolean;
 };
 

@@ -56,8 +56,8 @@ export type VariableFrame = {
 };
 
 /**
- * Everything that names mean at one place of a package. Resolve walks a package once, from top to
- * bottom, so one mutable table with an undo trail does; it never leaves the phase.
+ * The symbol table of name resolution. A package is walked once, so one mutable table with an undo
+ * trail suffices.
  */
 export type Scope = {
   readonly path: string;
@@ -95,7 +95,7 @@ export function report(scope: Scope, region: Region, problem: ProblemData): void
   scope.problems.push({ ...problem, path: scope.path, region });
 }
 
-/** A name that core binds. One that we make up begins with `_`. */
+/** Creates a local variable. Generated names begin with `_`. */
 export function freshLocal(scope: Scope, name: string, region: Region): Local {
   scope.localCount += 1;
   return { id: scope.localCount, name, region };
@@ -124,13 +124,13 @@ export function localOf(scope: Scope, name: string): Local | undefined {
   return scope.locals.get(name)?.at(-1);
 }
 
-/** Every value name that may be mentioned here, made-up ones apart. */
+/** Returns every value name that may be mentioned here, made-up ones apart. */
 export function visibleValues(scope: Scope): readonly string[] {
   const locals = [...scope.locals].filter(([, stack]) => stack.length > 0).map(([name]) => name);
   return [...locals, ...scope.values.keys()].filter((name) => !name.startsWith("_"));
 }
 
-/** A top-level name that is new in the package: `name`, else `name$1`, `name$2`, … */
+/** Returns a top-level name that is new in the package: `name`, else `name$1`, `name$2`, … */
 export function uniqueName(scope: Scope, name: string): string {
   let unique = name;
   for (let count = 1; scope.globalNames.has(unique); count += 1) unique = `${name}$${count}`;
@@ -138,7 +138,7 @@ export function uniqueName(scope: Scope, name: string): string {
   return unique;
 }
 
-/** The name of a value that we make up. No written name may turn out to be the same. */
+/** Returns a name for a generated value that collides with no name in the source. */
 export function hiddenName(scope: Scope, name: string): string {
   let hidden = name;
   for (let count = 1; scope.defined.values.has(hidden); count += 1) hidden = `${name}$${count}`;

@@ -16,7 +16,7 @@ import { boundVariables, declareVariables, popFrame, pushFrame } from "./type-va
 
 type StatementOf<Tag extends Statement["tag"]> = Extract<Statement, { readonly tag: Tag }>;
 
-/** The values of one statement, in order; afterwards their names are in scope. */
+/** Resolves the values of one statement, in order; afterwards their names are in scope. */
 export function resolveValueStatement(
   context: Context,
   statement: StatementOf<"binding" | "def" | "external-value">,
@@ -77,7 +77,7 @@ function resolveBinding(context: Context, statement: StatementOf<"binding">): re
   return bound.map((it) => ({ tag: "value", ...it, recursive: false, def: false, region }));
 }
 
-/** A name is one value. So is a pattern with at most one name: the match that takes it out. */
+/** Resolves a top-level binding. A pattern with at most one name gives one value. */
 function bindPattern(context: Context, statement: StatementOf<"binding">): readonly Bound[] {
   const { scope } = context;
   const { pattern, region } = statement;
@@ -106,7 +106,7 @@ function annotatedValue(
   return { bare, value: annotated(context.expression(value), annotation) };
 }
 
-/** A hidden value, and one projection of it for each name. */
+/** Splits a pattern with several names into a hidden value and one projection for each name. */
 function projections(context: Context, statement: StatementOf<"binding">): readonly Bound[] {
   const { scope } = context;
   const { region, value, pattern } = statement;

@@ -4,9 +4,9 @@ import type { Type } from "../tree/type.ts";
 import { applyType } from "../tree/type.ts";
 
 /**
- * The right side of an alias for these arguments; arguments beyond its parameters are applied to it.
- * With too few, the alias still means something when the missing parameters come last on its right
- * side and nowhere else: `type L[a] = List[a]` alone is `List`. Otherwise `undefined`.
+ * Returns the right side of an alias for these arguments; arguments beyond its parameters are applied
+ * to it. With too few, the alias still means something when the missing parameters come last on its
+ * right side and nowhere else: `type L[a] = List[a]` alone is `List`. Otherwise `undefined`.
  */
 export function expandAlias(declaration: TypeDeclaration, args: readonly Type[]): Type | undefined {
   if (declaration.body.tag !== "alias") {

@@ -24,7 +24,7 @@ type DeclarationOutcome = {
 type StatementOf<Tag extends Statement["tag"]> = Extract<Statement, { readonly tag: Tag }>;
 export type TypeStatement = StatementOf<"struct" | "enum" | "alias" | "external-struct">;
 
-/** The type that a statement declares. It may mention itself, unless it is an alias. */
+/** Resolves the type that a statement declares. It may mention itself, unless it is an alias. */
 export function resolveTypeStatement(
   context: Context,
   statement: TypeStatement,
@@ -89,7 +89,7 @@ function plainDeclaration(
   return { declaration: { package: scope.package, name, params, body, region }, defaults: [] };
 }
 
-/** The listed parameters, then the variables that were met and not listed. */
+/** Returns the listed parameters, then the variables that were met and not listed. */
 function parametersOf(
   statement: TypeStatement,
   frame: VariableFrame,
@@ -108,7 +108,7 @@ function unlisted(statement: TypeStatement, frame: VariableFrame): readonly stri
   return [...frame.variables.keys()].filter((name) => !listed.has(name));
 }
 
-/** A list, where there is one, names every variable. */
+/** Reports type variables that an explicit parameter list omits. */
 function reportUncovered(scope: Scope, statement: TypeStatement, missing: readonly string[]): void {
   if (statement.typeParameters === undefined || missing.length === 0) return;
   const name = statement.name.text;
@@ -191,7 +191,7 @@ function restore(scope: Scope, name: string, before: ConstructorMeaning | undefi
   else scope.constructors.set(name, before);
 }
 
-/** Once anything is listed in an enum, each variable of a variant is listed there or with the enum. */
+/** Reports a variant's undeclared type variables, if the enum or any variant has a parameter list. */
 function reportUnscoped(
   scope: Scope,
   statement: StatementOf<"enum">,
@@ -283,7 +283,7 @@ function reportTooMany(scope: Scope, actual: number, region: Region): void {
   report(scope, region, { code: "TooManyConstructorArgs", of: "fields", actual, max: arityMax });
 }
 
-/** Fields without a type get parameters of their own: the first letters that are free. */
+/** Gives each untyped field a new type parameter, named by the first free letter. */
 function nameUntyped(
   frame: VariableFrame,
   outcomes: readonly VariantOutcome[],
@@ -314,7 +314,7 @@ function addUntyped(frame: VariableFrame, written: string): string {
   return written;
 }
 
-/** `a` to `z`, then `a1` to `z1`, and so on. */
+/** Yields `a` to `z`, then `a1` to `z1`, and so on. */
 function* parameterNames(): Generator<string, never> {
   for (let round = 0; ; round += 1) {
     for (const letter of "abcdefghijklmnopqrstuvwxyz")

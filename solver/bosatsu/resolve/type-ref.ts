@@ -14,7 +14,7 @@ import {
   variableNamed,
 } from "./type-variables.ts";
 
-/** A written type with its names known and its aliases gone. A fault is reported and left as Unit. */
+/** Resolves a written type and expands its aliases. After an error, uses Unit. */
 export function resolveType(scope: Scope, ref: TypeRef): Type {
   switch (ref.tag) {
     case "variable":

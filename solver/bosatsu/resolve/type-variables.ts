@@ -18,7 +18,7 @@ export function popFrame(scope: Scope, frame: VariableFrame): void {
   if (scope.frames.pop() !== frame) throw new Error("type variable frames are not nested");
 }
 
-/** Puts listed variables into a frame; the names listed twice come back. */
+/** Declares type variables in a frame, and returns the names that are listed twice. */
 export function declareVariables(
   scope: Scope,
   frame: VariableFrame,
@@ -32,7 +32,7 @@ export function declareVariables(
   return repeated;
 }
 
-/** What a lower-case name in a type means here; taken in by the innermost open frame if need be. */
+/** Looks up a type variable, or declares it in the innermost open frame. */
 export function variableNamed(scope: Scope, written: string): TypeVariable | undefined {
   let crossed = false;
   for (const frame of scope.frames.toReversed()) {
@@ -78,7 +78,7 @@ function freeName(scope: Scope, written: string, loose: boolean): string {
   return `${written}$${count}`;
 }
 
-/** The variables of a frame, as a quantifier lists them. */
+/** Returns the variables of a frame, as a quantifier lists them. */
 export function boundVariables(frame: VariableFrame): readonly BoundVariable[] {
   return [...frame.variables.values()].map(({ name, kind }) => ({ name, kind }));
 }
@@ -92,7 +92,7 @@ export function namesOf(params: readonly { readonly name: Name }[]): readonly st
   return params.map(({ name }) => name.text);
 }
 
-/** The variables in scope that `inside` mentions; what was used before stays used. */
+/** Runs `inside`, and returns the type variables that it mentions. Earlier uses stay marked. */
 export function usedWithin<Result>(
   scope: Scope,
   inside: () => Result,

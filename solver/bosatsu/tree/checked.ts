@@ -27,6 +27,6 @@ export type CheckedPackage = {
   /** An expression that is bound to a name has its generalised type. */
   readonly exprTypes: ReadonlyMap<Expr, Type>;
   readonly patternTypes: ReadonlyMap<CorePattern, Type>;
-  /** What each local name has for a type where it is used; may be polymorphic. */
+  /** The type of each local, which may be polymorphic. */
   readonly localTypes: ReadonlyMap<LocalId, Type>;
 };

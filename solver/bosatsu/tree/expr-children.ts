@@ -1,6 +1,6 @@
 import type { CoreBranch, Expr, Guard } from "./core.ts";
 
-/** The direct parts of an expression, in the order of the source; guards included. */
+/** Returns the direct parts of an expression, in the order of the source; guards included. */
 function childrenOf(expr: Expr): readonly Expr[] {
   switch (expr.tag) {
     case "local":
@@ -34,7 +34,7 @@ function guardParts(guard: Guard | undefined): readonly Expr[] {
   return [guard.value, ...guardParts(guard.guard)];
 }
 
-/** Every expression below and including this one, parents first, in the order of the source. */
+/** Yields every expression below and including this one, parents first, in the order of the source. */
 export function* expressionsIn(root: Expr): Iterable<Expr> {
   const open: Expr[] = [root];
   for (let expr = open.pop(); expr !== undefined; expr = open.pop()) {

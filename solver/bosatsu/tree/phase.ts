@@ -1,10 +1,9 @@
 import type { Problem } from "./problem.ts";
 
 /**
- * What a phase hands on. `ok` means that the next phase can go on with the product, even when some
- * of the problems are errors (a broken value blocks only what depends on it); the caller decides by
- * severity whether the whole has failed. `partial` is what there is all the same: an editor shows it,
- * and nothing else may rely on it.
+ * The result of a compiler phase. `ok` means that the next phase can use the product, even if some
+ * problems are errors; the caller decides whether compilation failed. `partial` is an incomplete
+ * product, only for editors.
  */
 export type Phase<Product> =
   | { readonly ok: true; readonly product: Product; readonly problems: readonly Problem[] }

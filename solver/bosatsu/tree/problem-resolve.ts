@@ -1,6 +1,6 @@
 import type { Region } from "./source.ts";
 
-/** Problems of names, imports, exports, declarations and of sugar that means nothing. */
+/** Problems found by name resolution and desugaring. */
 export type ResolveProblem = PackageProblem | NameProblem | DeclarationProblem | FormProblem;
 
 /** Names that were probably meant, best first. */
@@ -20,7 +20,7 @@ type PackageProblem =
   | { readonly code: "ImportHasErrors"; readonly name: string }
   /** The package as a whole is beyond the stack of this machine. */
   | { readonly code: "NestedTooDeep" }
-  /** This many problems more are not told; of the second kind when all of them are lints. */
+  /** Counts the problems that were left out; `MoreLints` if all are lints. */
   | { readonly code: "MoreProblems" | "MoreLints"; readonly count: number }
   | {
       readonly code: "UnknownImportName";

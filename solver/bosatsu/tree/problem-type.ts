@@ -2,7 +2,7 @@ import type { MatchOrigin } from "./core.ts";
 import type { Region } from "./source.ts";
 import type { Kind, Type, Variance } from "./type.ts";
 
-/** Why a place asks for the type it asks for. */
+/** Why an expression is expected to have a type. */
 export type Because =
   | { readonly from: "annotation" }
   | {
@@ -14,7 +14,7 @@ export type Because =
       readonly count: number;
       readonly call: Region;
     }
-  /** A part of a form that stands for a call which the source does not show. */
+  /** A part of syntax that is desugared to a call. */
   | { readonly from: "form"; readonly part: FormPart }
   /** The whole match has to be of that type, for the reason inside. */
   | {
@@ -35,7 +35,7 @@ export type Because =
   | { readonly from: "pattern-annotation" }
   /** Alternatives of `|` bind one name at one type. */
   | { readonly from: "alternative"; readonly name: string }
-  /** It is called with so many arguments. */
+  /** It is called with `count` arguments. */
   | { readonly from: "call"; readonly count: number }
   /** A parameter says its type, and what calls the function gives another. */
   | { readonly from: "parameter"; readonly name: string }

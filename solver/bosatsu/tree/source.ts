@@ -19,7 +19,7 @@ export type Place = { readonly path: string; readonly region: Region };
 /** One-based line and column, for people. */
 export type Position = { readonly line: number; readonly column: number };
 
-/** The line and column of an offset. A line ends at `\n` only. */
+/** Returns the line and column of an offset. A line ends at `\n` only. */
 export function positionAt(text: string, offset: number): Position {
   const starts = lineStarts(text);
   let low = 0;
@@ -34,7 +34,7 @@ export function positionAt(text: string, offset: number): Position {
 
 let last: { readonly text: string; readonly starts: readonly number[] } = { text: "", starts: [0] };
 
-/** Many places of one text are asked for in a row. */
+/** Returns the offsets at which lines start, cached for the last text. */
 function lineStarts(text: string): readonly number[] {
   if (last.text !== text) {
     const starts = [0];

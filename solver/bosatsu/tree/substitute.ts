@@ -1,8 +1,8 @@
 import type { BoundVariable, Type } from "./type.ts";
 
 /**
- * The type with these free variables replaced, all at once. A quantifier that would catch a variable of
- * a replacement is renamed. For types without metas, as declarations have them.
+ * Returns the type with these free variables replaced, all at once. A quantifier that would catch a
+ * variable of a replacement is renamed. For types without metas, as declarations have them.
  */
 export function substitute(type: Type, replacements: ReadonlyMap<string, Type>): Type {
   if (replacements.size === 0) return type;
@@ -49,7 +49,7 @@ function freshName(name: string, taken: ReadonlySet<string>): string {
   return `${name}$${count}`;
 }
 
-/** The variables that no quantifier of the type binds, in order of first appearance. */
+/** Returns the variables that no quantifier of the type binds, in order of first appearance. */
 export function freeVariables(type: Type): ReadonlySet<string> {
   switch (type.tag) {
     case "variable":

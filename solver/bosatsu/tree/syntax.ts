@@ -240,7 +240,6 @@ export type BlockStatement =
       readonly tag: "left-apply";
       readonly pattern: Pattern;
       readonly value: Expression;
-      /** True where the value stood in parentheses of its own: they are peeled all the same. */
       readonly region: Region;
     }
   | { readonly tag: "def"; readonly def: Def };

@@ -1,21 +1,20 @@
 import type { BoundVariable, Type } from "./type.ts";
 
 /**
- * The same type with its bound variables in order of first use, unused ones dropped, and with names
- * as people write them and nobody in `taken` has: `forall b$7, $9. ($9, b$7) -> $9` becomes
- * `forall a, b. (a, b) -> a`.
+ * Prepares a type for display: orders bound variables by first use, drops unused ones, and gives them
+ * short names outside `taken`. `forall b$7, $9. ($9, b$7) -> $9` becomes `forall a, b. (a, b) -> a`.
  */
 export function tidyType(type: Type, taken: ReadonlySet<string> = new Set()): Type {
   return tidy(type, { names: new Map(), taken });
 }
 
-/** The name as people know it, without the suffix that tells renamed variables apart. */
+/** Returns the name as people know it, without the suffix that tells renamed variables apart. */
 export function plainName(name: string): string {
   const end = name.indexOf("$");
   return end === -1 ? name : name.slice(0, end);
 }
 
-/** The wanted name when it is one and nobody has it, else the first letter that is left. */
+/** Returns `wanted` if it is non-empty and free, and otherwise the first free letter. */
 export function availableName(wanted: string, taken: ReadonlySet<string>): string {
   if (wanted !== "" && !taken.has(wanted)) return wanted;
   for (let round = 0; ; round += 1) {

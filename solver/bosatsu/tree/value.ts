@@ -24,10 +24,9 @@ export type Fn = (...args: Value[]) => Value;
 export type Opaque = { readonly opaque: string };
 
 /**
- * What the host supplies for an `external` value. A located one is told, at each place where the
- * program mentions it, where that is (the region of the call, or of the bare name). A function that
- * calls functions of the program is a resumable one, since their calls may nest beyond JavaScript's
- * stack: it hands over each call and is given the result.
+ * The native implementation of an `external`. A `located` one receives the source position of each use.
+ * A `resumable` one calls back into the program by yielding each call, so that such calls can nest
+ * beyond JavaScript's stack.
  */
 export type External =
   | { readonly tag: "plain"; readonly value: Value }

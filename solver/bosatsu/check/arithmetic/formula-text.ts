@@ -4,7 +4,7 @@ import type { Linear } from "./linear.ts";
 
 type Names = ReadonlyMap<string, string>;
 
-/** A sum as one would write it on paper; `undefined` when a variable has no name. */
+/** Returns a sum as text, such as `n - 1`; `undefined` when a variable has no name. */
 export function describeSum(sum: Linear, names: Names): string | undefined {
   const parts: { readonly negative: boolean; readonly text: string }[] = [];
   for (const [variable, coefficient] of sum.terms) {
@@ -28,13 +28,16 @@ export function describeSum(sum: Linear, names: Names): string | undefined {
     .join("");
 }
 
-/** A fact about named things, in pieces; `undefined` when it says nothing that can be told. */
+/**
+ * Returns a fact as comparisons for an error message; `undefined` when it cannot be put in the
+ * program's names.
+ */
 export function describeFact(fact: Formula, names: Names): readonly string[] | undefined {
   const text = describe(fact, true, names);
   return text === undefined || text.length === 0 ? undefined : text;
 }
 
-/** All of the pieces hold. */
+/** Returns the conjuncts of a formula as text, or those of its negation when `holds` is false. */
 function describe(formula: Formula, holds: boolean, names: Names): readonly string[] | undefined {
   if (formula.tag === "not") return describe(formula.part, !holds, names);
   if (formula.tag === "not-negative") return comparison(formula.sum, holds, names);
@@ -53,7 +56,7 @@ function describe(formula: Formula, holds: boolean, names: Names): readonly stri
   return [parts.flatMap((part) => part ?? []).join(" or ")];
 }
 
-/** Two sums that are each other's negation, both not negative, say that two things are equal. */
+/** Recognizes `s >= 0 and -s >= 0`, and describes it as an equation. */
 function equality(
   parts: readonly Formula[],
   holds: boolean,

@@ -1,6 +1,8 @@
 import type { Linear, Solution } from "./linear.ts";
 import { asConstant, constantOf, feasibility, minus, plus, times } from "./linear.ts";
 
+// A small prover for linear integer arithmetic, which shows that recursion on an Int terminates.
+
 /** A statement about whole numbers. */
 export type Formula =
   | { readonly tag: "not-negative"; readonly sum: Linear }
@@ -48,20 +50,17 @@ export function equal(left: Linear, right: Linear): Formula {
 }
 
 /**
- * `proved` is never said wrongly. Otherwise `counterexample`, if found, makes every fact that has to
- * do with the goal true and the goal false.
+ * `proved` is sound. A `counterexample`, if one was found, satisfies every relevant fact but not the
+ * goal.
  */
 export type Proof =
   | { readonly tag: "proved" }
   | { readonly tag: "open"; readonly counterexample: Solution | undefined };
 
-/** More situations than this are not looked at; the goal is then not proved. */
+/** The prover gives up after this many case splits. */
 const situationsMax = 3_000;
 
-/**
- * Whether facts cannot hold together, whatever they are about: then what stands where they are known
- * is never reached. Never said wrongly.
- */
+/** Tells whether facts are provably contradictory, so that the code under them is unreachable. */
 export function contradict(facts: readonly Formula[], laws: Laws): boolean {
   const all = [...facts, ...facts.flatMap((fact) => relevant([], fact, laws))];
   const open = [...new Set(all)].map((formula) => ({ formula, holds: true }));
@@ -71,7 +70,7 @@ export function contradict(facts: readonly Formula[], laws: Laws): boolean {
 /** Statements that are always true, by the variable that each is about. */
 export type Laws = ReadonlyMap<string, Formula>;
 
-/** Tries to refute that facts and laws hold and the goal does not, situation by situation. */
+/** Proves a goal by refuting its negation together with the facts and laws, case by case. */
 export function prove(facts: readonly Formula[], goal: Formula, laws: Laws = new Map()): Proof {
   const given = [not(goal), ...relevant(facts, goal, laws)];
   const open = given.map((formula) => ({ formula, holds: true }));
@@ -83,8 +82,8 @@ export function prove(facts: readonly Formula[], goal: Formula, laws: Laws = new
 }
 
 /**
- * The facts that share a variable with the goal, directly or through others, and the laws of all
- * variables that then occur. What the laws of its variables mention counts as mentioned by a fact.
+ * Returns the facts that share a variable with the goal, directly or through other facts or laws, and
+ * the laws of all those variables.
  */
 function relevant(facts: readonly Formula[], goal: Formula, laws: Laws): readonly Formula[] {
   const names = new Set<string>();
@@ -150,7 +149,10 @@ function variablesOf(formula: Formula): ReadonlySet<string> {
 
 type Signed = { readonly formula: Formula; readonly holds: boolean };
 
-/** What has been decided so far (`sums`), what is still to be read, and between what to choose. */
+/**
+ * A branch of the search: formulas still to expand, inequalities assumed, and disjunctions still to
+ * split.
+ */
 type Situation = {
   readonly open: readonly Signed[];
   readonly sums: readonly Linear[];
@@ -193,7 +195,7 @@ function readAll(situation: Situation): "closed" | Omit<Situation, "open"> {
   return { sums, choices };
 }
 
-/** What a statement comes down to: all of these, or one of them. */
+/** Splits a formula into parts, of which either all or at least one must hold. */
 function partsOf(
   formula: Exclude<Formula, { readonly tag: "not-negative" }>,
   holds: boolean,
@@ -205,7 +207,7 @@ function partsOf(
   return { all: (formula.tag === "and") === holds, signed };
 }
 
-/** Not at least zero is at most minus one. */
+/** Negates `sum >= 0`: over the integers that is `-sum - 1 >= 0`. */
 export function negated(sum: Linear): Linear {
   return minus(times(sum, -1n), constantOf(1n));
 }

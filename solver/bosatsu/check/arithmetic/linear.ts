@@ -1,3 +1,6 @@
+// Linear expressions over the integers, and a test of whether inequalities between them have a
+// solution.
+
 /** A sum of whole multiples of variables and a constant. No coefficient is zero. */
 export type Linear = {
   readonly constant: bigint;
@@ -32,7 +35,7 @@ export function minus(left: Linear, right: Linear): Linear {
   return plus(left, times(right, -1n));
 }
 
-/** The value when there are no variables. */
+/** Returns the value when there are no variables. */
 export function asConstant(linear: Linear): bigint | undefined {
   return linear.terms.size === 0 ? linear.constant : undefined;
 }
@@ -46,8 +49,8 @@ export function floorDivide(value: bigint, divisor: bigint): bigint {
 export type Solution = ReadonlyMap<string, bigint>;
 
 /**
- * `refuted`: no whole numbers make every sum at least zero; this is never said wrongly. `open`: not
- * refuted; `solution` is one if one was found.
+ * `refuted`: provably, no integers make every sum at least zero. `open`: not refuted, with a solution
+ * if one was found.
  */
 export type Feasibility =
   | { readonly tag: "refuted" }
@@ -75,7 +78,7 @@ export function feasibility(sums: readonly Linear[]): Feasibility {
   return { tag: "open", solution: solveBackwards(eliminated) };
 }
 
-/** Rounded, without constants, one sum for each direction; `undefined` when a constant is negative. */
+/** Rounds the sums and keeps the tightest for each direction. Returns `undefined` on a contradiction. */
 function tightest(sums: readonly Linear[]): readonly Linear[] | undefined {
   const byDirection = new Map<string, Linear>();
   for (const sum of sums) {
@@ -113,7 +116,10 @@ function directionOf({ terms }: Linear): string {
   return names.map((name) => `${terms.get(name)} ${name}`).join(" + ");
 }
 
-/** The one whose elimination leaves the fewest sums, and how many it makes; the first by name. */
+/**
+ * Returns the variable whose elimination leaves the fewest sums, and how many it creates. Names break
+ * ties.
+ */
 function cheapestVariable(system: readonly Linear[]): {
   readonly name: string;
   readonly made: number;
@@ -181,7 +187,10 @@ function solveBackwards(eliminated: readonly Elimination[]): Solution | undefine
   return solve(eliminated.length - 1) ? solution : undefined;
 }
 
-/** Whole numbers within the bounds: the nearest to zero, its neighbours, the ends. */
+/**
+ * Returns values to try within the bounds: the one nearest to zero, its neighbours, and the bounds
+ * themselves.
+ */
 function candidates({ name, bounds }: Elimination, known: Solution): readonly bigint[] {
   let [low, high]: [bigint | undefined, bigint | undefined] = [undefined, undefined];
   for (const bound of bounds) {
@@ -205,7 +214,7 @@ function clamp(value: bigint, low: bigint | undefined, high: bigint | undefined)
   return high !== undefined && value > high ? high : value;
 }
 
-/** A variable without a value counts as zero. */
+/** Evaluates a sum. A variable without a value counts as zero. */
 export function sumAt(linear: Linear, values: Solution): bigint {
   let sum = linear.constant;
   for (const [name, coefficient] of linear.terms) sum += coefficient * (values.get(name) ?? 0n);

@@ -5,7 +5,7 @@ import { asConstant, constantOf, floorDivide, minus, plus, times, variableOf } f
 import type { Known, Variables } from "./symbol.ts";
 import { asBool, asInt, bool, compare, int } from "./symbol.ts";
 
-/** A call of a Predef function that can be followed; `undefined` for any other. */
+/** Evaluates Predef's arithmetic and logic symbolically. Returns `undefined` for any other function. */
 export function builtIn(
   variables: Variables,
   name: string,
@@ -62,7 +62,7 @@ function quotient(variables: Variables, left: Linear, right: Linear): Known | un
   return int(divisor === 0n ? constantOf(0n) : quotientBy(variables, left, divisor));
 }
 
-/** What division leaves: the whole when the divisor is zero. */
+/** Returns the remainder for a constant divisor. Modulo zero, that is the dividend. */
 function remainder(variables: Variables, left: Linear, right: Linear): Known | undefined {
   const divisor = asConstant(right);
   if (divisor === undefined) return undefined;
@@ -70,7 +70,9 @@ function remainder(variables: Variables, left: Linear, right: Linear): Known | u
   return int(minus(left, times(quotientBy(variables, left, divisor), divisor)));
 }
 
-/** A variable for the quotient; its law is that the remainder lies between zero and the divisor. */
+/**
+ * Returns a variable for the quotient; its law is that the remainder lies between zero and the divisor.
+ */
 function quotientBy({ laws }: Variables, left: Linear, divisor: bigint): Linear {
   const known = asConstant(left);
   if (known !== undefined) {

@@ -19,7 +19,7 @@ import {
   unknownFact,
 } from "./symbol.ts";
 
-/** Where a pattern's names go, and what is needed to read it. */
+/** The context of `lowerPattern`. `bind` receives the symbolic value of each name. */
 export type PatternReader = {
   readonly variables: Variables;
   readonly declared: DeclaredTypes;
@@ -29,7 +29,7 @@ export type PatternReader = {
 /** A name at its binding place. */
 export type Binder = { readonly id: LocalId; readonly name: string };
 
-/** When exactly a value matches, guards aside. Binds the pattern's names as it goes. */
+/** Returns the condition under which a value matches a pattern, and binds the pattern's names. */
 export function lowerPattern(reader: PatternReader, pattern: CorePattern, known: Known): Formula {
   switch (pattern.tag) {
     case "wildcard":
@@ -104,7 +104,7 @@ function dataPattern(
   return and(made, ...parts);
 }
 
-/** `NonEmptyList(h, t)`, which says the same as `[h, *t]`. */
+/** Lowers `NonEmptyList(h, t)` like `[h, *t]`. */
 function consPattern(
   reader: PatternReader,
   [head, tail]: readonly CorePattern[],
@@ -119,8 +119,8 @@ function consPattern(
 }
 
 /**
- * Items before the first glob are counted from the front and those after the last from the back. What
- * lies between two globs is found by a search, and is a value of its own.
+ * Lowers a list pattern. Items before the first glob are indexed from the front and those after the
+ * last from the back. Anything between two globs is a fresh opaque value.
  */
 function listPattern(reader: PatternReader, items: readonly CoreListItem[], known: Known): Formula {
   const { variables } = reader;
@@ -160,9 +160,8 @@ function stringPattern(reader: PatternReader, parts: readonly CoreStringPart[]):
 }
 
 /**
- * A name of a union is a value of its own that equals what one of the matching alternatives binds:
- * which one, a guard may have decided. Values of other types than Int have numbers here too, equal
- * ones for equal values.
+ * Lowers `p | q`. Each name is a fresh value that equals what some matching alternative binds, since a
+ * guard may decide which. Values of other types than Int are numbered too, equal values alike.
  */
 function unionPattern(
   reader: PatternReader,

@@ -14,12 +14,13 @@ import { alternativesOf } from "./pattern-alternatives.ts";
 import type { Known } from "./symbol.ts";
 import { asBool, asInt, asOrder, bool, freshPlace, int, place, unknownFact } from "./symbol.ts";
 
-/** Matches of more branches are read as mere places. */
+/** Larger matches are treated as opaque values. */
 const branchesMax = 32;
 
 /**
- * What an expression says about whole numbers and truth values. Everything else becomes a place, a
- * value of which only its identity is known.
+ * Evaluates an expression symbolically, for the termination prover. Ints become linear sums and Bools
+ * become formulas. Anything else becomes a `place`: an opaque value of which only the identity is
+ * known.
  */
 export function lower(lowering: Lowering, frame: Frame, expr: Expr): Known {
   const found = frame.exprs.get(expr);
@@ -95,7 +96,9 @@ function nameInt(
   if (frame.prefix === "" && !variables.names.has(known.key)) variables.names.set(known.key, name);
 }
 
-/** When a value matches a pattern; the pattern's names have their values afterwards. */
+/**
+ * Returns the condition under which the scrutinee matches, and binds the pattern's names in the frame.
+ */
 function matches(lowering: Lowering, frame: Frame, pattern: CorePattern, scrutinee: Expr): Formula {
   const found = frame.patterns.get(pattern);
   if (found !== undefined) return found;
@@ -113,7 +116,7 @@ function matches(lowering: Lowering, frame: Frame, pattern: CorePattern, scrutin
   return formula;
 }
 
-/** When a guard lets a branch be taken, once its pattern matches. */
+/** Returns the condition under which a guard passes. */
 function guardHolds(lowering: Lowering, frame: Frame, guard: Guard | undefined): Formula {
   if (guard === undefined) return always;
   if (guard.tag === "condition") return holds(lowering, frame, guard.condition);
@@ -121,7 +124,7 @@ function guardHolds(lowering: Lowering, frame: Frame, guard: Guard | undefined):
   return and(matched, guardHolds(lowering, frame, guard.guard));
 }
 
-/** When a Bool is True. */
+/** Returns the condition under which a Bool expression is True. */
 function holds(lowering: Lowering, frame: Frame, expr: Expr): Formula {
   const { variables } = lowering;
   const known = asBool(variables, lower(lowering, frame, expr));
@@ -158,7 +161,7 @@ function lowerApply(
   return inlined(lowering, definition, given());
 }
 
-/** A call as the body of what it calls; only a body that says something is of use. */
+/** Lowers a call by inlining the body of the function. */
 function inlined(
   lowering: Lowering,
   { name, checked, lambda }: Definition,
@@ -181,7 +184,7 @@ function inlined(
 
 // Matches
 
-/** What a match gives, when that is an Int, a Bool or a Comparison. */
+/** Lowers a match whose result is an Int, a Bool or a Comparison. */
 function lowerMatch(lowering: Lowering, frame: Frame, match: ExprOf<"match">): Known | undefined {
   const type = frame.checked.exprTypes.get(match);
   const shape = type === undefined ? undefined : shapes.get(typeKey(type));
@@ -222,7 +225,7 @@ const shapes: ReadonlyMap<string, "Int" | "Bool" | "Comparison"> = new Map([
   [qualified(predef, "Comparison"), "Comparison"],
 ]);
 
-/** For each branch, when it is the one: it applies, and none before it does. */
+/** Returns the condition under which each branch is taken: it applies, and no earlier one does. */
 function takenBranches(
   lowering: Lowering,
   frame: Frame,
@@ -235,7 +238,7 @@ function takenBranches(
   return applies.map((own, at) => and(own, ...applies.slice(0, at).map(not)));
 }
 
-/** What is known inside a branch, or inside its guard: how it came to be looked at. */
+/** Returns the facts that hold on reaching a branch's body or its guard. */
 export function branchFacts(
   lowering: Lowering,
   frame: Frame,
@@ -254,8 +257,8 @@ export function branchFacts(
 }
 
 /**
- * Says that a branch was passed by. Where its pattern has alternatives, its guard was asked for the names
- * of each that matches, and was false for all of them.
+ * Returns the facts that follow from skipping a branch. If its pattern has alternatives, the guard
+ * failed for each one that matches.
  */
 function notTaken(
   lowering: Lowering,

@@ -8,20 +8,20 @@ import { sitesIn } from "./sites.ts";
 import type { Known, Variables } from "./symbol.ts";
 import { createVariables } from "./symbol.ts";
 
-/** What the reading of one top-level value works with. */
+/** The state of symbolic evaluation (`lower.ts`) for one top-level value. */
 export type Lowering = {
   readonly variables: Variables;
   readonly declared: DeclaredTypes;
   readonly packages: ReadonlyMap<string, CheckedPackage>;
   readonly budget: { steps: number; depth: number };
   readonly sites: Map<Expr, ReadonlyMap<LocalId, Site>>;
-  /** What has been found out about top-level names: two mentions of one have the same value. */
+  /** A cache, so that two mentions of a top-level name have the same value. */
   readonly globals: Map<string, Global>;
 };
 
 type Global = { readonly definition: Definition | undefined; known: Known | undefined };
 
-/** One reading of one definition: its locals have the values that they have in one call of it. */
+/** The symbolic values of a definition's locals during one call. */
 export type Frame = {
   readonly checked: CheckedPackage;
   /** Keeps the places of calls apart. Empty for the definition that is being checked. */
@@ -32,7 +32,7 @@ export type Frame = {
   readonly patterns: Map<CorePattern, Formula>;
 };
 
-/** Past so many steps, or definitions inside definitions, expressions are read as mere places. */
+/** Beyond this many steps, or this depth of nesting, expressions are treated as opaque values. */
 const stepsMax = 20_000;
 export const depthMax = 100;
 
@@ -63,7 +63,7 @@ export function createFrame(
   };
 }
 
-/** A new allowance, for the next question. */
+/** Resets the step budget for the next proof. */
 export function refill({ budget }: Lowering): void {
   budget.steps = stepsMax;
 }
@@ -79,7 +79,7 @@ export type Definition = {
   readonly lambda: Extract<Expr, { readonly tag: "lambda" }> | undefined;
 };
 
-/** The end of a chain of renamings such as `operator - = sub`. */
+/** Follows aliases such as `operator - = sub` to the original name. */
 export function renamed(lowering: Lowering, global: Mention): Mention {
   let last = global;
   for (let links = 0; links < depthMax; links += 1) {
@@ -90,7 +90,7 @@ export function renamed(lowering: Lowering, global: Mention): Mention {
   return last;
 }
 
-/** A definition that can be put in the place of its name. */
+/** Returns the definition of a name, if it can be inlined. */
 export function definitionOf(lowering: Lowering, global: Mention): Definition | undefined {
   return globalOf(lowering, global).definition;
 }

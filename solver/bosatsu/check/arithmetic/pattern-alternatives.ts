@@ -1,6 +1,6 @@
 import type { CorePattern } from "../../tree/core.ts";
 
-/** Patterns of more alternatives are read as one. */
+/** A pattern with more alternatives is not expanded. */
 const alternativesMax = 16;
 
 /**

@@ -7,7 +7,7 @@ export type Site =
   | { readonly tag: "let"; readonly value: Expr }
   | { readonly tag: "pattern"; readonly scrutinee: Expr; readonly pattern: CorePattern };
 
-/** The sites of all locals that are bound inside an expression. */
+/** Returns the binding site of each local in an expression. */
 export function sitesIn(root: Expr): ReadonlyMap<LocalId, Site> {
   const sites = new Map<LocalId, Site>();
   const addPattern = (scrutinee: Expr, pattern: CorePattern): void => {

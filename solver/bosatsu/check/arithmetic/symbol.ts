@@ -6,10 +6,7 @@ import { always, and, atLeast, equal, lessThan, never } from "./formula.ts";
 import type { Linear } from "./linear.ts";
 import { constantOf, variableOf } from "./linear.ts";
 
-/**
- * What is known of a value while a program is read for its arithmetic. A `place` is a value of which
- * only its identity is known: equal keys mean equal values.
- */
+/** A symbolic value. A `place` is opaque: all that is known is that equal keys mean equal values. */
 export type Known =
   | { readonly tag: "int"; readonly value: Linear }
   | { readonly tag: "bool"; readonly holds: Formula }
@@ -42,18 +39,18 @@ export function place(key: string): Place {
   return { tag: "place", key };
 }
 
-/** A value of which nothing is known, not even that it is equal to another. */
+/** Returns a new opaque value, unrelated to any other. */
 export function freshPlace({ count }: Variables): Place {
   count.places += 1;
   return place(`some ${count.places}`);
 }
 
-/** Where a value is; of what was made on the way only that it is somewhere. */
+/** Returns the value if it is opaque, and otherwise a fresh opaque one. */
 export function placeOf(variables: Variables, known: Known): Place {
   return known.tag === "place" ? known : freshPlace(variables);
 }
 
-/** The part of a value at a step down, such as a field or an item. */
+/** Returns a part of an opaque value, such as a field or an item. */
 export function placeWithin({ key }: Place, step: string): Place {
   return place(`${key} ${step}`);
 }
@@ -63,7 +60,7 @@ export function asInt(known: Known): Linear | undefined {
   return known.tag === "place" ? variableOf(known.key) : undefined;
 }
 
-/** `undefined` for what cannot be a Bool. */
+/** Returns the condition under which a value is True; `undefined` if it cannot be a Bool. */
 export function asBool(variables: Variables, known: Known): Formula | undefined {
   if (known.tag === "bool") return known.holds;
   if (known.tag === "data") return known.ref.name === "True" ? always : never;
@@ -85,7 +82,7 @@ export function asOrder(variables: Variables, known: Known): Order | undefined {
   return { tag: "order", less, equal: same, greater };
 }
 
-/** That a place was made by the constructor at this index of so many. */
+/** Returns the formula "this value was built by constructor `index` of `count`". */
 export function isCase(
   { laws }: Variables,
   { key }: Place,
@@ -99,14 +96,14 @@ export function isCase(
   return equal(variable, constantOf(BigInt(index)));
 }
 
-/** The length of a list. */
+/** Returns a non-negative variable for the length of a list. */
 export function lengthOf({ laws }: Variables, { key }: Place): Linear {
   const name = `${key} length`;
   laws.set(name, atLeast(variableOf(name), constantOf(0n)));
   return variableOf(name);
 }
 
-/** Something of which only two equal askings have equal answers. */
+/** Returns an uninterpreted proposition. Equal names have the same truth value. */
 export function unknownFact({ laws }: Variables, name: string): Formula {
   const variable = variableOf(name);
   laws.set(name, and(atLeast(variable, constantOf(0n)), atLeast(constantOf(1n), variable)));
@@ -130,7 +127,7 @@ export function compare(left: Linear, right: Linear): Known {
   };
 }
 
-/** That a value is this literal. Of literals that are no Int only equal ones are told to be equal. */
+/** Returns the formula "this value equals the literal". For types other than Int it is uninterpreted. */
 export function isLiteral(variables: Variables, known: Known, literal: Literal): Formula {
   const value = literal.tag === "int" ? asInt(known) : undefined;
   if (literal.tag === "int" && value !== undefined) return equal(value, constantOf(literal.value));

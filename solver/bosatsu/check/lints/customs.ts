@@ -5,19 +5,22 @@ import type { Type } from "../../tree/type.ts";
 import { predef } from "../../tree/type.ts";
 import { qualified } from "../declared-types.ts";
 
-/** What a package lets out, what it says of that, and what it brings in for nothing. */
+/**
+ * Checks a package's imports and exports: private types that escape, a wrong `exposes`, and unused
+ * imports.
+ */
 export function checkCustoms(checked: CheckedPackage): readonly Problem[] {
   const { resolved } = checked;
   const shown = resolved.exports.map((item) => ({ item, types: typesShown(checked, item) }));
   const escaped = privateTypes(resolved, shown);
-  // Of a broken value it is not known what shows in it and what it uses.
+  // The type and the uses of a broken value are unknown.
   if (resolved.values.some((value) => value.tag === "value" && value.broken)) return escaped;
   return [...escaped, ...exposes(resolved, shown), ...unusedImports(checked)];
 }
 
 type Shown = { readonly item: ResolvedExport; readonly types: readonly Type[] };
 
-/** The types that can be seen through an export. An opaque type shows nothing. */
+/** Returns the types that can be seen through an export. An opaque type shows nothing. */
 function typesShown(
   { resolved, valueTypes }: CheckedPackage,
   item: ResolvedExport,
@@ -47,8 +50,8 @@ function constantsIn(types: readonly Type[]): readonly Constant[] {
 }
 
 /**
- * An exported value or alias may not name a type that stays inside. A field of an exported constructor
- * may: whoever has such a value can hand it on, and cannot take it apart.
+ * Reports exported values and aliases that mention a private type. A field of an exported constructor
+ * may have one: importers can pass such a value on, but cannot take it apart.
  */
 function privateTypes(resolved: ResolvedPackage, shown: readonly Shown[]): readonly Problem[] {
   const { path, name: own, exports } = resolved;
@@ -72,7 +75,7 @@ function exportText(item: ResolvedExport): string {
   return item.tag === "type" && item.constructors ? `${item.name}()` : item.name;
 }
 
-/** The packages whose types show must be the ones that the package says. */
+/** Checks that `exposes` lists exactly the packages whose types appear in exports. */
 function exposes(resolved: ResolvedPackage, shown: readonly Shown[]): readonly Problem[] {
   const { path, name: own, headerRegion } = resolved;
   const causes = new Map<string, Set<string>>();
@@ -98,7 +101,7 @@ function sorted(names: Iterable<string>): readonly string[] {
   return [...new Set(names)].sort();
 }
 
-/** A type that is imported by name is used as well where it is only inferred. */
+/** Reports unused imports. An imported type also counts as used where it is only inferred. */
 function unusedImports(checked: CheckedPackage): readonly Problem[] {
   const { path, imports } = checked.resolved;
   const unmentioned = imports.filter((it) => !it.used && it.package !== predef);

@@ -18,7 +18,7 @@ type Context = {
   readonly problems: Problem[];
 };
 
-/** Within one function a name may be given again, but not to something of another type. */
+/** Reports names that are rebound to another type within one function. */
 export function checkShadows(checked: CheckedPackage): readonly Problem[] {
   const context: Context = { checked, problems: [] };
   for (const value of checked.resolved.values) {
@@ -62,7 +62,7 @@ function* visit(context: Context, expr: Expr, scope: Scope): Walk {
 
 type ExprOf<Tag extends Expr["tag"]> = Extract<Expr, { readonly tag: Tag }>;
 
-/** A function knows nothing of the names around it, as far as this rule goes. */
+/** Visits a function with an empty scope: it may shadow outer names at any type. */
 function* visitFunction(context: Context, { params, body, region }: ExprOf<"lambda">): Walk {
   const inner: Scope = new Map();
   for (const { local } of params) bind(context, inner, local, region);
@@ -101,7 +101,7 @@ function* visitGuard(context: Context, guard: Guard | undefined, within: Guarded
   yield visitGuard(context, guard.guard, within);
 }
 
-/** What names meant before, to be put back last first. */
+/** Shadowed bindings, to be restored in reverse order. */
 type Before = (readonly [string, Known | undefined])[];
 
 function bindAll(context: Context, scope: Scope, pattern: CorePattern, region: Region): Before {

@@ -3,7 +3,7 @@ import { expressionsIn } from "../../tree/expr-children.ts";
 import type { Problem } from "../../tree/problem.ts";
 import { predef } from "../../tree/type.ts";
 
-/** Places where a program mentions Predef's `todo`, by whatever name it was imported. */
+/** Reports each use of Predef's `todo`, under whatever name it was imported. */
 export function checkTodos({ path, values }: ResolvedPackage): readonly Problem[] {
   return values.flatMap((value) => {
     if (value.tag === "external") return [];

@@ -8,8 +8,8 @@ import { qualified, typeKey } from "../declared-types.ts";
 type Value = Extract<TopLevel, { readonly tag: "value" }>;
 
 /**
- * Top-level values that nothing reaches from the exports, from the last value, from the tests and
- * from what is evaluated for its own sake, as `_ = e` and the defaults of fields are.
+ * Reports top-level values that are unreachable from the exports, the last value, the tests, `_ = e`
+ * and the defaults of fields.
  */
 export function checkUnusedTopLevels(checked: CheckedPackage): readonly Problem[] {
   const { resolved } = checked;
@@ -23,7 +23,7 @@ export function checkUnusedTopLevels(checked: CheckedPackage): readonly Problem[
   });
 }
 
-/** Returns the names of a package's values that the given one needs, at any remove, and its own. */
+/** Returns a value's name and the names of its transitive dependencies within the package. */
 export function neededInPackage(
   { resolved }: CheckedPackage,
   name: string,
@@ -47,7 +47,7 @@ function roots(checked: CheckedPackage, values: readonly Value[]): readonly stri
   ];
 }
 
-/** The right side of a top-level pattern is there for the names that the pattern binds. */
+/** Recognizes the right side of a top-level pattern, which is used only through the names it binds. */
 function isSource({ name }: Value): boolean {
   return name.startsWith("_pattern");
 }
@@ -57,7 +57,7 @@ const testTypes: readonly string[] = [
   qualified("Bosatsu/Prog", "ProgTest"),
 ];
 
-/** The last value of each type that a test can have. */
+/** Returns the last value of each type that a test can have. */
 function lastTests({ valueTypes }: CheckedPackage, values: readonly Value[]): readonly string[] {
   return testTypes.flatMap((wanted) => {
     const last = values.findLast(({ name }) => {

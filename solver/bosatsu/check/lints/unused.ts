@@ -7,13 +7,13 @@ import { localsOf } from "../pattern-locals.ts";
 type Bound = {
   readonly local: Local;
   readonly what: "binding" | "def" | "parameter" | "pattern";
-  /** A binding or def from its start to its end; of others the name alone. */
+  /** The whole of a binding or def; for others, only the name. */
   readonly region: Region;
-  /** Uses in here do not count: those of a def by itself. */
+  /** The body of a recursive def, in which uses do not count. */
   readonly within: Expr | undefined;
 };
 
-/** Local names that nothing uses, in the order of the source. Names that we made up are none. */
+/** Reports unused local names in source order. Skips names that the compiler generated. */
 export function checkUnused({ path, values }: ResolvedPackage): readonly Problem[] {
   return values.flatMap((value) => {
     if (value.tag === "external" || value.broken) return [];
@@ -43,7 +43,7 @@ function usesIn(root: Expr): ReadonlyMap<LocalId, number> {
   return uses;
 }
 
-/** A parameter is matched with its pattern by us: its name then stands where the pattern does. */
+/** Recognizes the generated match of a parameter against its pattern, which does not count as a use. */
 function isMadeUp({ origin, scrutinee, branches }: Extract<Expr, { tag: "match" }>): boolean {
   if (origin !== "parameter" && origin !== "bind" && origin !== "for") return false;
   return scrutinee.tag === "local" && scrutinee.region === branches[0]?.pattern.region;

@@ -14,7 +14,7 @@ type Call = {
   readonly region: Region;
 };
 
-/** Judges a call of a def from inside it. */
+/** Checks whether a recursive call has smaller arguments, and records the result on its def. */
 export function judgeCall(context: RecursionContext, scope: Scope, call: Call): void {
   const { definition, groups, region } = call;
   const recursion = recursionAround(scope, call.definition);
@@ -36,8 +36,8 @@ export function judgeCall(context: RecursionContext, scope: Scope, call: Call): 
 }
 
 /**
- * Judges the bare name of a def inside it. Where it is handed on to be called, `smaller` tells which
- * of its parameters then get something smaller.
+ * Checks a def that mentions itself without calling itself. If it is passed as a continuation,
+ * `smaller` marks the parameters that will receive smaller values.
  */
 export function judgeMention(scope: Scope, expr: Expr, smaller: readonly boolean[] = []): void {
   const definition = mentioned(scope, expr);
@@ -68,7 +68,7 @@ function addFault(definition: Definition, region: Region, fault: Fault): void {
   definition.references.push({ region, tail: false, bySize: fault, byStage: fault });
 }
 
-/** The recursion that a mention stands in, when it is one of the innermost def in its own recursion. */
+/** Returns the def's `recur` or `loop`, if the scope is inside it and not in a nested def. */
 function recursionAround(scope: Scope, definition: Definition): Recursion | undefined {
   if (definition !== innermost(scope) || scope.cases === undefined) return undefined;
   return definition.recursion;
@@ -147,7 +147,7 @@ function isSmallerByStage({ targets }: Recursion, groups: Call["groups"]): boole
   return stageOf(target.stages, target.type, argument) === "smaller";
 }
 
-/** For a call that gets smaller by size only: why it does not by stage. */
+/** Returns the fault under the stage order for a call that decreases only in size. */
 function plainly({ definition, region }: Call): Fault {
   return {
     region,

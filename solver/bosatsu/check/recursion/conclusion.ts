@@ -1,6 +1,6 @@
 import type { Definition, Fault, RecursionContext, SelfReference } from "./scope.ts";
 
-/** What a def's own mentions of itself come to, once all are known. */
+/** Reports the recursion problems of a def, once all its self-references have been checked. */
 export function concludeDefinition(context: RecursionContext, definition: Definition): void {
   const { references, recursion, failed, written } = definition;
   if (failed) return;
@@ -22,20 +22,23 @@ export function concludeDefinition(context: RecursionContext, definition: Defini
   }
 }
 
-/** None when all mentions are right by one order; which of the two does not matter. */
+/** Returns the faults by size, unless all references decrease by stage. Either order suffices. */
 function faultsOf(references: readonly SelfReference[]): readonly Fault[] {
   const bySize = references.flatMap((it) => it.bySize ?? []);
   const byStage = references.flatMap((it) => it.byStage ?? []);
   return byStage.length === 0 ? [] : bySize;
 }
 
-/** Without a recursion there is no outside of it. */
+/** Changes "outside its recur" to "has no recur" for a def without one. */
 function reason(data: Fault["data"], { recursion }: Definition): Fault["data"] {
   if (data.code !== "InvalidRecursion" || data.why !== "outside-recur") return data;
   return recursion === undefined ? { ...data, why: "no-recur" } : data;
 }
 
-/** A mention outside the recursion is told already; it makes no sense to ask for its place. */
+/**
+ * Tells whether a reference lies outside the `recur`. That is reported already, so its tail position is
+ * not.
+ */
 function isOutside({ bySize }: SelfReference): boolean {
   return bySize?.data.code === "InvalidRecursion" && bySize.data.why !== "as-value";
 }

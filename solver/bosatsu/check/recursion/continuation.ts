@@ -6,16 +6,12 @@ import type { Size } from "./structural.ts";
 import { isThunkOf, isUnit, withoutTypes } from "./structural.ts";
 
 /**
- * A second way to see a recursion get smaller, for types with functions in them: by the stage at
- * which a value enters the least solution of its type's declaration. A value made by `C` of stage
- * i + 1 has in its fields values of its own type of stage i, where the declaration itself says so,
- * and functions that take and give such values. So a function in a field may be handed a function
- * that asks for a value of stage i; with it, what it asks for is smaller.
- *
- * A stage says nothing of values that come in through a type parameter, which may be of any stage.
- * So this order and that of `structural.ts` are never mixed: a definition has to get smaller by one of
- * them in all its calls. Mixed, `T[p]: Leaf(p), Next((T[p] -> Int, p) -> Int)` would let a value come
- * back inside a `Leaf` that it asked for itself.
+ * A second termination order, for types that contain functions. It compares the stage at which a value
+ * enters the least fixed point of its type. Wherever the declaration mentions the type itself, a value
+ * of stage i + 1 holds values of stage i. So a continuation passed to a function from a field receives
+ * smaller values. Values that enter through a type parameter may be of any stage, so a def must use
+ * either this order or that of `structural.ts` for all its calls. If they were mixed, `T[p]: Leaf(p),
+ * Next((T[p] -> Int, p) -> Int)` would let a value come back inside a `Leaf`.
  */
 export type Stages = {
   readonly sizes: Map<LocalId, Size>;
@@ -27,7 +23,7 @@ export function noStages(): Stages {
   return { sizes: new Map(), functions: new Map() };
 }
 
-/** Whether a type is the target's by its head, so that a declaration that says it means the target. */
+/** Tells whether a type has the same head as the recursion's target. */
 function isOwn(type: Type, target: Type | undefined): boolean {
   const [head, wanted] = [unapply(type).head, target && unapply(target).head];
   if (head.tag !== "constant" || wanted?.tag !== "constant") return false;
@@ -80,8 +76,8 @@ function learnFields(
 }
 
 /**
- * A type as a function, for whatever its variables stand for. They may stand for the target at any
- * stage, so only what the declaration calls by the target's name is of the stage before.
+ * Returns the function type under any `forall`. Type variables may stand for the target at any stage,
+ * so only explicit mentions of the target are smaller.
  */
 function functionOf(type: Type): ReturnType<typeof asFunction> {
   let inner = type;
@@ -89,7 +85,7 @@ function functionOf(type: Type): ReturnType<typeof asFunction> {
   return asFunction(inner);
 }
 
-/** The stage of an expression: of a name, or of a delayed value from a field. */
+/** Returns the stage of an expression: of a name, or of a delayed value from a field. */
 export function stageOf(stages: Stages, target: Type | undefined, expr: Expr): Size | undefined {
   const value = withoutTypes(expr);
   if (value.tag === "local") return stages.sizes.get(value.id);
@@ -102,7 +98,7 @@ export function stageOf(stages: Stages, target: Type | undefined, expr: Expr): S
 
 type Apply = Extract<Expr, { readonly tag: "apply" }>;
 
-/** The declared type of what is called, when that is a function found in a field. */
+/** Returns the declared type of what is called, when that is a function found in a field. */
 function fieldFunction(stages: Stages, { fn }: Apply): ReturnType<typeof asFunction> {
   const called = withoutTypes(fn);
   const type = called.tag === "local" ? stages.functions.get(called.id) : undefined;
@@ -110,8 +106,8 @@ function fieldFunction(stages: Stages, { fn }: Apply): ReturnType<typeof asFunct
 }
 
 /**
- * For a call of a function found in a field: for each argument, which of the parameters of a function
- * given there are values of the target's type, and so smaller. `undefined` when it is no such call.
+ * Returns, for each continuation passed to a function from a field, which of its parameters receive
+ * smaller values. Returns `undefined` for any other call.
  */
 export function continuations(
   stages: Stages,

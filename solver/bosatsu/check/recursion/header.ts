@@ -9,7 +9,10 @@ import { withoutTypes } from "./structural.ts";
 
 type Match = Extract<Expr, { readonly tag: "match" }>;
 
-/** Makes a `recur` or `loop` the recursion of its def, unless it may not stand here or as it is. */
+/**
+ * Checks the header of a `recur` or `loop` and registers it with its def. Returns `undefined` after a
+ * problem.
+ */
 export function enterRecursion(
   context: RecursionContext,
   scope: Scope,
@@ -38,7 +41,7 @@ export function enterRecursion(
   return { recursion: definition.recursion };
 }
 
-/** The parameters named by the header; faults are reported. */
+/** Returns the parameters that the header names, or reports why they are invalid. */
 function targetsOf(
   context: RecursionContext,
   definition: Definition,
@@ -71,7 +74,7 @@ function targetsOf(
   return targets;
 }
 
-/** Made-up names begin with `_`. */
+/** Drops generated names, which begin with `_`. */
 function writtenName(name: string): readonly string[] {
   return name.startsWith("_") ? [] : [name];
 }
@@ -113,8 +116,8 @@ function targetAt(
 }
 
 /**
- * A branch's pattern by columns, one for each target; one list of columns for each alternative. A
- * pattern for a whole tuple says nothing of its items.
+ * Splits a branch's pattern into one column per target, for each alternative. A pattern that binds the
+ * whole tuple has no columns.
  */
 export function targetColumns(
   { tuple }: Recursion,
@@ -127,7 +130,7 @@ export function targetColumns(
   });
 }
 
-/** Each alternative with the names that are given to all of them. */
+/** Splits a top-level union, and copies any enclosing `as` onto each alternative. */
 function alternativesOf(pattern: CorePattern): readonly CorePattern[] {
   switch (pattern.tag) {
     case "union":

@@ -11,14 +11,14 @@ import type { Frame, Lowering } from "../arithmetic/lowering.ts";
 import { refill } from "../arithmetic/lowering.ts";
 import { asInt } from "../arithmetic/symbol.ts";
 
-/** A branch of a match, or the guard of that branch, that leads to the place in question. */
+/** A branch of a match, or its guard, on the path to a recursive call. */
 export type PathStep = {
   readonly match: Extract<Expr, { readonly tag: "match" }>;
   readonly branch: number;
   readonly inGuard: boolean;
 };
 
-/** What becomes of an Int target in a call. `why` is there when it is `other`. */
+/** How an Int argument compares with the recursion's target. */
 export type IntJudgement =
   | { readonly tag: "smaller" | "equal" }
   | { readonly tag: "other"; readonly why: IntRefusal };
@@ -33,8 +33,8 @@ type IntRefusal = {
 };
 
 /**
- * Whether an argument is at least zero and less than the target, or at least zero and equal to it,
- * for all that is known on the path to the call. Nothing is assumed of the target's sign.
+ * Tries to prove `0 <= argument < target`, or else `0 <= argument = target`, from the conditions on the
+ * path to a recursive call. Assumes nothing about the target's sign.
  */
 export function judgeInt(
   lowering: Lowering,
@@ -72,10 +72,10 @@ function notExpressible(argument: Expr): IntRefusal {
   };
 }
 
-/** These are followed where one side is a number: the second one, or for a product either. */
+/** Functions that are linear only with a constant operand: the divisor, or either factor. */
 const halfFollowed = new Set(["mul", "div", "mod_Int"]);
 
-/** Finds the function of arithmetic that could be followed, were its second argument a literal. */
+/** Finds a multiplication or division in the argument, for the error message to name. */
 function unfollowedIn(argument: Expr): string | undefined {
   for (const expr of expressionsIn(argument)) {
     if (expr.tag !== "apply" || expr.fn.tag !== "global" || expr.fn.package !== predef) continue;
@@ -84,7 +84,7 @@ function unfollowedIn(argument: Expr): string | undefined {
   return undefined;
 }
 
-/** Whether an argument is made of things that the program has names for or that have a law. */
+/** Tells whether every variable of a sum has a name in the program or a law. */
 function isNamed(
   { terms }: Linear,
   names: ReadonlyMap<string, string>,
@@ -100,7 +100,7 @@ type Refused = {
   readonly names: ReadonlyMap<string, string>;
 };
 
-/** At most so many facts are told. */
+/** The most facts that a message lists. */
 const toldMax = 4;
 
 function refusal(

@@ -11,9 +11,9 @@ import { trustedFunctions } from "./trusted.ts";
 import { visit, visitDefinition } from "./walk.ts";
 
 /**
- * Every recursion must get smaller. Only a def calls itself, only inside its one `recur` or `loop`,
- * and there each call hands on smaller targets, compared from left to right: see `structural.ts`,
- * `continuation.ts` and, for targets of type Int, `int-recursion.ts`.
+ * Checks that every recursion terminates. A def may call itself only inside its one `recur` or `loop`,
+ * with lexicographically smaller targets. See `structural.ts`, `continuation.ts` and `int-recursion.ts`
+ * for the orders.
  */
 export function checkRecursion(
   checked: CheckedPackage,

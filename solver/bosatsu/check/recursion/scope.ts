@@ -12,6 +12,8 @@ import type { Size, SizeQuestion } from "./structural.ts";
 import { withoutTypes } from "./structural.ts";
 import type { Trusted } from "./trusted.ts";
 
+// The state that the termination check carries through a def's body.
+
 export type RecursionContext = {
   readonly checked: CheckedPackage;
   readonly declared: DeclaredTypes;
@@ -26,7 +28,7 @@ export type Self =
   | { readonly tag: "local"; readonly id: LocalId }
   | { readonly tag: "global"; readonly package: string; readonly name: string };
 
-/** A parameter that a `recur` or `loop` takes apart, and what is known of names beside it. */
+/** A parameter that a `recur` or `loop` takes apart, with the sizes of other names relative to it. */
 export type Target = {
   readonly name: string;
   /** Where it stands among the arguments of a call. */
@@ -48,7 +50,7 @@ export type Recursion = {
   readonly targets: readonly Target[];
 };
 
-/** A place where a def mentions itself: `undefined` faults say that it may, by that order. */
+/** A def's mention of itself, with its fault under each termination order, if any. */
 export type SelfReference = {
   readonly region: Region;
   readonly tail: boolean;
@@ -95,7 +97,7 @@ export function innermost({ definitions }: Scope): Definition | undefined {
   return definitions.at(-1);
 }
 
-/** The def around an expression that the expression mentions, if it is such a mention. */
+/** Returns the enclosing def that an expression names, if any. */
 export function mentioned({ definitions }: Scope, expr: Expr): Definition | undefined {
   const value = withoutTypes(expr);
   if (value.tag !== "local" && value.tag !== "global") return undefined;
@@ -105,7 +107,7 @@ export function mentioned({ definitions }: Scope, expr: Expr): Definition | unde
   });
 }
 
-/** Asks for sizes beside one target of the innermost def, by its position. */
+/** Returns the context in which `sizeOf` compares expressions with the target at position `at`. */
 export function sizeQuestion(
   { checked, declared, trusted }: RecursionContext,
   scope: Scope,

@@ -19,11 +19,11 @@ export type SizeQuestion = {
   readonly isForce: (fn: Expr) => boolean;
   readonly sizes: ReadonlyMap<LocalId, Size>;
   readonly targetType: Type | undefined;
-  /** The constructor that the branch has found the target to be made with, if it is one. */
+  /** The target's constructor in this branch, if known. */
   readonly targetCase: ConstructorRef | undefined;
 };
 
-/** The size of an expression; `undefined` for one that may be anything. */
+/** Returns the size of an expression relative to the target; `undefined` if unknown. */
 export function sizeOf(question: SizeQuestion, expr: Expr): Size | undefined {
   const value = withoutTypes(expr);
   switch (value.tag) {
@@ -80,9 +80,9 @@ export function isThunkOf(params: readonly Type[]): boolean {
 }
 
 /**
- * `K(args)` where the target is known to be made with `C`: equal when both are the same constructor
- * without fields; smaller when `K` stands before `C`, each field of the target's own type gets
- * something smaller, and no other field can hold anything of that type.
+ * Returns the size of `K(args)` where the target is known to be made with `C`: equal when both are the
+ * same constructor without fields; smaller when `K` stands before `C`, each field of the target's own
+ * type gets something smaller, and no other field can hold anything of that type.
  */
 function sizeOfMade(
   question: SizeQuestion,
@@ -114,7 +114,7 @@ function sizeOfMade(
   return fits ? "smaller" : undefined;
 }
 
-/** Whether a value of one type can have one of the other inside, as far as its type tells. */
+/** Tells whether a value of `type` may contain a value of `inside`. */
 function mayHold(type: Type, inside: Type): boolean {
   const { head } = unapply(inside);
   const search = (it: Type): boolean => {
@@ -137,7 +137,7 @@ function mayHold(type: Type, inside: Type): boolean {
   return search(type);
 }
 
-/** The sizes of a pattern's names, for a value of this size. */
+/** Returns the sizes of a pattern's names, for a value of this size. */
 export function sizesIn(pattern: CorePattern, whole: Size): ReadonlyMap<LocalId, Size> {
   switch (pattern.tag) {
     case "wildcard":
@@ -164,7 +164,7 @@ function joined(parts: readonly ReadonlyMap<LocalId, Size>[]): ReadonlyMap<Local
   return new Map(parts.flatMap((part) => [...part]));
 }
 
-/** What holds in every alternative. A name that is smaller in some and equal in others is no larger. */
+/** Returns the sizes that hold in every alternative. A mix of smaller and equal counts as equal. */
 export function commonSizes(
   alternatives: readonly ReadonlyMap<LocalId, Size>[],
 ): ReadonlyMap<LocalId, Size> {
@@ -202,7 +202,7 @@ function stringSizes({ parts }: PatternOf<"string">, whole: Size): ReadonlyMap<L
   return sizes;
 }
 
-/** The constructor that a pattern asks for, when all its alternatives ask for the same. */
+/** Returns the constructor that a pattern matches, if all its alternatives agree. */
 export function caseAsked(pattern: CorePattern): ConstructorRef | undefined {
   switch (pattern.tag) {
     case "as":

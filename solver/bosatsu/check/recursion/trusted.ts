@@ -5,8 +5,8 @@ import { asFunction, unapply } from "../../tree/type.ts";
 import { withoutTypes } from "./structural.ts";
 
 /**
- * Functions that give what a delayed value holds and nothing else. They are known by name, and their
- * types must say as much: a function for all `a` from `Lazy[a]` to `a` has no other `a` to give.
+ * Library functions that the termination check trusts to return only what a delayed value holds. They
+ * are recognized by name and by type: a `forall a. Lazy[a] -> a` has no other `a` to return.
  */
 export type Trusted = {
   /** `get_Lazy(l)` and `eval(e)`. */
@@ -32,7 +32,7 @@ export function trustedFunctions(packages: ReadonlyMap<string, CheckedPackage>):
   };
 }
 
-/** `forall a. F[a] -> a`, with `F` of the same package. */
+/** Recognizes `forall a. F[a] -> a`, with `F` of the same package. */
 function isForceType(owner: string, type: Type | undefined): boolean {
   const fn = quantifiedFunction(type);
   const [delayed, another] = fn?.params ?? [];
@@ -41,7 +41,7 @@ function isForceType(owner: string, type: Type | undefined): boolean {
   return held !== undefined && held === variableName(fn.result);
 }
 
-/** `forall a, b. (F[a], a -> F[b]) -> F[b]`. */
+/** Recognizes `forall a, b. (F[a], a -> F[b]) -> F[b]`. */
 function isBindType(owner: string, type: Type | undefined): boolean {
   const fn = quantifiedFunction(type);
   const [delayed, next, another] = fn?.params ?? [];
@@ -55,7 +55,7 @@ function quantifiedFunction(type: Type | undefined): ReturnType<typeof asFunctio
   return type?.tag === "forall" ? asFunction(type.body) : undefined;
 }
 
-/** `a` of `F[a]`. */
+/** Returns the `a` of `F[a]`. */
 function heldBy(owner: string, type: Type): string | undefined {
   const { head, args } = unapply(type);
   if (head.tag !== "constant" || head.package !== owner || args.length !== 1) return undefined;

@@ -21,7 +21,10 @@ import { caseAsked, commonCase, commonSizes, sizeOf, sizesIn, withoutTypes } fro
 
 type ExprOf<Tag extends Expr["tag"]> = Extract<Expr, { readonly tag: Tag }>;
 
-/** Walks an expression: judges each mention of a def around it, and learns the sizes of names. */
+/**
+ * Walks an expression for the termination check: judges recursive calls, and records the sizes of
+ * names.
+ */
 export function* visit(context: RecursionContext, expr: Expr, scope: Scope): Walk {
   switch (expr.tag) {
     case "local":
@@ -62,7 +65,7 @@ export function* visit(context: RecursionContext, expr: Expr, scope: Scope): Wal
 
 // Definitions
 
-/** A def, at the top level or inside another. */
+/** Checks a def, at the top level or inside another. */
 export function* visitDefinition(
   context: RecursionContext,
   { written, self, value }: { readonly written: string; readonly self: Self; readonly value: Expr },
@@ -96,7 +99,7 @@ type Taken = {
   readonly body: Expr;
 };
 
-/** A def's groups of parameters, and what remains. */
+/** Splits a def into its parameter groups and its body. */
 function taken(value: Expr): Taken {
   const groups: (readonly Parameter[])[] = [];
   const matches: CorePattern[] = [];
@@ -129,7 +132,7 @@ function* visitBlock(context: RecursionContext, block: ExprOf<"block">, scope: S
   yield visit(context, block.body, scope);
 }
 
-/** The name of a def may not mean anything else inside it. */
+/** Reports locals that shadow an enclosing def. */
 function checkShadows(context: RecursionContext, scope: Scope, locals: readonly Local[]): void {
   for (const { name, region } of locals) {
     for (const definition of scope.definitions) {
@@ -165,7 +168,7 @@ function* visitApply(context: RecursionContext, apply: Apply, scope: Scope): Wal
 
 type Apply = ExprOf<"apply">;
 
-/** `f(a)(b)` as `f` and the two calls, the inner one first. */
+/** Splits `f(a)(b)` into `f` and the two calls, the inner one first. */
 function curried(apply: Apply): { readonly head: Expr; readonly calls: readonly Apply[] } {
   const calls: Apply[] = [];
   let head: Expr = apply;
@@ -189,9 +192,8 @@ function learnBinder(context: RecursionContext, scope: Scope, { fn, args }: Appl
 }
 
 /**
- * When a function from a field is called, the parameters of lambdas that it is given get smaller, and
- * the def itself may be given: the result has the arguments that are the def, and which of its
- * parameters get smaller there.
+ * Handles a call of a function from a field. Marks the parameters of lambda arguments as smaller, and
+ * returns the arguments that are the def itself, each with its parameters that get smaller.
  */
 function continuedArguments(scope: Scope, apply: Apply): ReadonlyMap<number, readonly boolean[]> {
   const definition = innermost(scope);
@@ -252,7 +254,7 @@ function* visitGuard(context: RecursionContext, guard: Guard | undefined, scope:
   yield visitGuard(context, guard.guard, scope);
 }
 
-/** At the start of a branch of a recursion: each target is what its column of the pattern says. */
+/** Records the sizes of the names in a `recur` branch, and returns each target's constructor. */
 function learnTargets(
   { declared }: RecursionContext,
   recursion: Recursion,
@@ -273,7 +275,7 @@ function learnTargets(
 
 const noSizes: ReadonlyMap<LocalId, Size> = new Map();
 
-/** The names of a pattern get sizes when what it is matched with has one. */
+/** Records the sizes of a pattern's names, if the matched value has a known size. */
 function learn(context: RecursionContext, scope: Scope, value: Expr, pattern: CorePattern): void {
   for (const [target, question] of questions(context, scope)) {
     const whole = sizeOf(question, value);
@@ -308,7 +310,7 @@ function tupleParts(
   });
 }
 
-/** The targets of the innermost def's recursion, when inside it, with how to ask about each. */
+/** Returns the targets of the enclosing `recur`, each with its context for `sizeOf`. */
 function questions(
   context: RecursionContext,
   scope: Scope,

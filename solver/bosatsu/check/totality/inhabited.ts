@@ -26,9 +26,8 @@ type Search = {
 };
 
 /**
- * Decides by reading types as propositions over two truth values, which is sound for "has no value":
- * what is false there cannot be built. A type is the least solution of its declaration, a `forall`
- * the conjunction and an `exists` the disjunction over both states of each variable.
+ * Decides whether a type has values, by reading it as a two-valued proposition: a false one cannot be
+ * built. A declared type is a least fixed point, `forall` a conjunction and `exists` a disjunction.
  */
 export function inhabitedness(declared: DeclaredTypes, type: Type): Inhabitedness {
   const steps = { left: stepsMax };
@@ -54,7 +53,7 @@ function search(context: Search, type: Type): Inhabitedness {
   }
 }
 
-/** The body in every combination of the variables' states. */
+/** Yields the answer for the body under each combination of the variables' states. */
 function* underQuantifier(
   context: Search,
   vars: readonly BoundVariable[],
@@ -110,7 +109,7 @@ function constructed(
   return all(fieldTypes(data, variant).map((field) => search(inside, field)));
 }
 
-/** The same type under other assumptions is another question. */
+/** Returns a key for a type together with the current assumptions. */
 function stateKey(context: Search, type: Type): string {
   const assumed = [...context.assumed].map(([name, state]) => `${name}=${state}`);
   return `${typeKey(type)} ${assumed.join(",")}`;

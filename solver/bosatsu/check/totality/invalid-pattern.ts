@@ -41,7 +41,10 @@ function stringGlobs(parts: readonly CoreStringPart[]): readonly Region[] {
   return found;
 }
 
-/** `*_` moves behind the `_` items that follow it: it takes the same lists there. */
+/**
+ * Finds adjacent globs in a list pattern. `*_, _` equals `_, *_`, so such a `_` does not separate
+ * globs.
+ */
 function listGlobs(items: readonly CoreListItem[]): readonly Region[] {
   const found: Region[] = [];
   let before: "glob" | "nameless-glob" | "item" = "item";

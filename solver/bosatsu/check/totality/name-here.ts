@@ -1,7 +1,7 @@
 import type { ConstructorRef, ResolvedPackage } from "../../tree/core.ts";
 import { qualified } from "../declared-types.ts";
 
-/** How a package calls a constructor: by the name it imports it under, if it does. */
+/** Returns a function that names a constructor as this package does, with import aliases. */
 export function nameHere(resolved: ResolvedPackage): (ref: ConstructorRef) => string {
   const imported = new Map<string, string>();
   for (const { package: owner, name, local, upper } of resolved.imports) {

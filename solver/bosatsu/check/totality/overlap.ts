@@ -1,14 +1,14 @@
 import type { Space } from "./space.ts";
 import { characterKey } from "./space.ts";
 
-/** Spaces, to be asked which of them could have a value in common with another. */
+/** An index of patterns by their outermost constructor or literal. */
 export type Overlaps = {
   readonly add: (space: Space) => void;
-  /** At least those that overlap with it. */
+  /** Returns a superset of the spaces that overlap this one. */
   readonly near: (space: Space) => readonly Space[];
 };
 
-/** Keeps a long match of different literals or constructors from being compared all with all. */
+/** Creates the index, which keeps the check for unreachable branches from being quadratic. */
 export function createOverlaps(): Overlaps {
   const all: Space[] = [];
   const anywhere: Space[] = [];
@@ -32,7 +32,7 @@ export function createOverlaps(): Overlaps {
   };
 }
 
-/** What tells a space from all others that have something else here. */
+/** Returns the outermost constructor or literal. Spaces with different roots are disjoint. */
 function rootOf(space: Space): string | undefined {
   if (space.tag === "text") return `text ${space.text}`;
   if (space.tag !== "case" || space.key.text === characterKey.text) return undefined;

@@ -4,7 +4,7 @@ import { predef } from "../../tree/type.ts";
 import type { Space } from "./space.ts";
 import { characterKey, consKey, emptyListKey, emptyStringKey } from "./space.ts";
 
-/** A space as the pattern that one would write for it; `nameOf` knows a constructor's name here. */
+/** Returns a set of values as a source pattern, for messages. `nameOf` names constructors. */
 export function patternText(space: Space, nameOf: (ref: ConstructorRef) => string): string {
   switch (space.tag) {
     case "any":
@@ -43,7 +43,7 @@ function isList(space: Case): boolean {
   return space.key.text === emptyListKey.text || space.key.text === consKey.text;
 }
 
-/** A chain of items or characters, however long, on one line. */
+/** Returns a list or string pattern as one line. */
 function sequenceText(space: Space, nameOf: (ref: ConstructorRef) => string): string {
   const inString = isString(space);
   const parts: string[] = [];

@@ -16,7 +16,10 @@ export type Cases = {
 
 type MadeCase = { readonly key: CaseKey; readonly parts: readonly (readonly Space[])[] };
 
-/** `inside` tells whether strings are taken apart; otherwise each text is a case of its own. */
+/**
+ * Splits a space by constructor. With `inside`, strings are split into characters; otherwise each
+ * string is one case.
+ */
 export function casesOf(spaces: Spaces, space: Space, inside: boolean): Cases {
   switch (space.tag) {
     case "any":
@@ -65,7 +68,7 @@ function join(all: readonly Cases[]): Cases {
   return { made, rest: all.some(({ rest }) => rest) };
 }
 
-/** What follows a glob is never open at once: it begins with a fixed item or a text. */
+/** Tells whether a glob is in a string pattern. A fixed item or a text always follows a glob. */
 function ofString(glob: Extract<Space, { readonly tag: "glob" }>): boolean {
   const { tail } = glob;
   if (tail.tag === "text") return true;
@@ -73,8 +76,8 @@ function ofString(glob: Extract<Space, { readonly tag: "glob" }>): boolean {
 }
 
 /**
- * Whether these spaces of one column look inside strings. The empty string does too: what is left
- * beside it is best told as a string with a first character.
+ * Tells whether a column's patterns take strings apart. The empty string counts, since its complement
+ * is best shown as a string with a first character.
  */
 export function looksInsideStrings(column: Iterable<Space>): boolean {
   for (const space of column) {
@@ -90,7 +93,7 @@ function isPartial(space: Space): boolean {
   return space.tag === "glob" && ofString(space);
 }
 
-/** The two ways to make a sequence, when this is one of them. */
+/** Returns the empty and the non-empty case of a list or string, if `key` is one of them. */
 export function sequenceCases(key: CaseKey): readonly CaseKey[] | undefined {
   if (key.text === emptyStringKey.text || key.text === characterKey.text) {
     return [emptyStringKey, characterKey];
@@ -99,12 +102,12 @@ export function sequenceCases(key: CaseKey): readonly CaseKey[] | undefined {
   return undefined;
 }
 
-/** Whether a case makes a list or a string. */
+/** Tells whether a case makes a list or a string. */
 export function isSequenceCase(key: CaseKey): boolean {
   return sequenceCases(key) !== undefined;
 }
 
-/** The rows in front of which these parts are put. */
+/** Prepends columns to a row. */
 export function withParts(spaces: Spaces, parts: readonly Space[], rest: Row): Row {
   return parts.reduceRight((row, part) => spaces.make.row(part, row), rest);
 }

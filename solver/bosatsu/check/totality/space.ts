@@ -39,7 +39,7 @@ export type Row = {
   readonly first: { readonly space: Space; readonly rest: Row } | undefined;
 };
 
-/** The maker of spaces and rows. */
+/** A factory that interns spaces and rows. */
 export type Spaces = {
   readonly any: Space;
   readonly noColumns: Row;
@@ -110,7 +110,7 @@ export function createSpaces(): Spaces {
   };
 }
 
-/** The values that a pattern takes, guards aside. */
+/** Returns the set of values that a pattern matches. */
 export function spaceOf(spaces: Spaces, pattern: CorePattern): Space {
   switch (pattern.tag) {
     case "wildcard":

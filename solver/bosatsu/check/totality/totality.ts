@@ -27,7 +27,7 @@ type Context = {
 /** At most this many missing patterns are written out. */
 const missingMax = 5;
 
-/** Every match must take every value; every branch should take one that those before it do not. */
+/** Reports matches that miss a value, and branches that are unreachable. */
 export function checkTotality(
   checked: CheckedPackage,
   imports: ReadonlyMap<string, CheckedPackage>,
@@ -98,7 +98,7 @@ function createCoverage({ checked, declared }: Context, match: Match): Coverage 
   return { match, spaces, branches, ask };
 }
 
-/** A guard that cannot fail counts as none. */
+/** Tells whether a guard is absent or cannot fail. */
 function isSure(guard: Guard | undefined, always: (pattern: CorePattern) => boolean): boolean {
   if (guard === undefined) return true;
   if (guard.tag === "matches") return always(guard.pattern) && isSure(guard.guard, always);
@@ -126,7 +126,9 @@ function checkMissing({ checked, report }: Context, coverage: Coverage): void {
 
 type Missing = { readonly missing: readonly Space[]; readonly rest: Answer["tag"] };
 
-/** The shortest few. Of a family of ever longer lists or strings the shortest stands for all. */
+/**
+ * Returns the few shortest missing patterns. For lists or strings of growing length, only the shortest.
+ */
 function missingSpaces({ spaces, ask }: Coverage, taken: readonly Space[]): Missing {
   const missing: Space[] = [];
   for (;;) {
@@ -142,7 +144,7 @@ function missingSpaces({ spaces, ask }: Coverage, taken: readonly Space[]): Miss
   }
 }
 
-/** The length of a list or string that is all of one length; 0 for anything else. */
+/** Returns the length of a fixed-length list or string, and 0 for anything else. */
 function closedLength(space: Space): number {
   let length = 0;
   for (let rest: Space | undefined = space; rest !== undefined; ) {
@@ -166,7 +168,7 @@ function sizeOf(space: Space): number {
   return size;
 }
 
-/** True of `e matches p` when `p` takes every value whatever they are made of. */
+/** Tells whether this is an `e matches p` that is always true. */
 function asksWhatIsSure({ match, spaces, branches, ask }: Coverage): boolean {
   if (match.origin !== "matches" && match.origin !== "if-matches") return false;
   const [asked] = branches;

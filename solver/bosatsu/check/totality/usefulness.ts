@@ -20,11 +20,11 @@ export type Question = {
   readonly declared: DeclaredTypes;
   /** The type of the values, if it is known. */
   readonly type: Type | undefined;
-  /** What is taken already. */
+  /** The patterns of earlier branches. */
   readonly taken: readonly Space[];
-  /** Where to look for something else. */
+  /** The values among which to search. */
   readonly within: Space;
-  /** Whether to pass over what no value can be. */
+  /** Whether to ignore cases whose types have no values. */
   readonly inhabitedOnly: boolean;
 };
 
@@ -32,7 +32,7 @@ export type Answer =
   | { readonly tag: "covered" }
   /** A part of `within` that is not taken; smallest in the number of choices that lead to it. */
   | { readonly tag: "left"; readonly space: Space }
-  /** More than `statesMax` situations: nothing is known. */
+  /** The search gave up after `statesMax` states. */
   | { readonly tag: "undecided" };
 
 const statesMax = 50_000;
@@ -127,7 +127,7 @@ function createSearch(question: Question): Search {
   return { ...question, root, push, habitable };
 }
 
-/** Queues a state that is worth a look; gives the find when no row is left to take it. */
+/** Queues a state unless it is covered or seen. Returns the missing values when no row is left. */
 function enter(
   { spaces }: Search,
   { queue, seen }: { readonly queue: State[]; readonly seen: Set<string> },
@@ -213,7 +213,7 @@ type Plan = {
   readonly queries: readonly (readonly Space[])[];
 };
 
-/** The cases that must be looked at one by one: those that the query or a row mentions. */
+/** Yields the cases that must be looked at one by one: those that the query or a row mentions. */
 function* plans(
   search: Search,
   type: Type | undefined,
@@ -255,8 +255,8 @@ function partTypes(
 }
 
 /**
- * A case that no row mentions, if there is one: it stands for all of them. Both cases of a sequence
- * are planned as soon as one is mentioned.
+ * Returns a case that no row mentions, if there is one: it stands for all of them. Both cases of a
+ * sequence are planned as soon as one is mentioned.
  */
 function otherwise(search: Search, type: Type | undefined, split: Split): Space | undefined {
   const { any, make } = search.spaces;
@@ -281,7 +281,7 @@ function anyFields(spaces: Spaces, variant: ConstructorDeclaration): readonly Sp
   return variant.fields.map(() => spaces.any);
 }
 
-/** The space that the choices up to this state describe. */
+/** Returns the space that the choices up to this state describe. */
 function spaceAt(spaces: Spaces, state: State): Space {
   const built: Space[] = [];
   for (let row: Row = state.query; row.first !== undefined; row = row.first.rest) {
@@ -300,7 +300,7 @@ function spaceAt(spaces: Spaces, state: State): Space {
   return whole;
 }
 
-/** The last `count`, last first. */
+/** Pops `count` spaces, last first. */
 function popped(stack: Space[], count: number): readonly Space[] {
   return stack.splice(stack.length - count, count).reverse();
 }

@@ -5,7 +5,10 @@ import { nameIn } from "./infer-name.ts";
 
 type Call = Extract<Expr, { readonly tag: "apply" }>;
 
-/** Why an argument has to be of its parameter's type. A call that the source does not show is not named. */
+/**
+ * Returns why an argument must have its type, for messages. A desugared call is described by its source
+ * form.
+ */
 export function becauseOfArgument(call: Call, index: number): Because {
   const part = isShown(call) ? undefined : partOf(call, index);
   if (part !== undefined) return { from: "form", part };
@@ -18,7 +21,9 @@ export function becauseOfArgument(call: Call, index: number): Because {
   };
 }
 
-/** In a call that somebody wrote, the function is a part of the text and not all of it. */
+/**
+ * Tells whether a call is in the source. In a generated call, the function has the whole call's region.
+ */
 function isShown({ fn, region }: Call): boolean {
   return !isSameRegion(fn.region, region);
 }
@@ -27,7 +32,7 @@ function isSameRegion(one: Region, other: Region): boolean {
   return one.start === other.start && one.end === other.end;
 }
 
-/** By the function that a form is made of, what its arguments are there. */
+/** The roles of the arguments of each function that desugaring generates. */
 const parts: ReadonlyMap<string, readonly (FormPart | undefined)[]> = new Map([
   ["concat_String", ["text"]],
   ["char_to_String", ["character"]],

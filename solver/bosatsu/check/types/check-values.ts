@@ -26,8 +26,8 @@ type Imports = ReadonlyMap<string, CheckedPackage>;
 type Types = ReadonlyMap<string, KindedType>;
 
 /**
- * Types every value in order. One that is at fault is reported and, unless its text says its type,
- * the values that use it are passed over. Types are kept of all of them, as far as they were found.
+ * Infers the type of each top-level value in order. After an error in a value without a full
+ * annotation, values that use it report nothing. Partial types are kept for editors.
  */
 export function inferValues(
   resolved: ResolvedPackage,
@@ -77,8 +77,8 @@ export function inferValues(
 }
 
 /**
- * A value with another problem may need an unknown type no more when it is mended. One import makes a type
- * known everywhere, so each is told once.
+ * Returns a value's type errors or, if it has none, the types it uses without an import. Each such type
+ * is reported once per package.
  */
 function problemsOf(
   inference: Inference,
@@ -114,8 +114,8 @@ function isBroken(value: TopLevel): boolean {
 }
 
 /**
- * `undefined` when nobody can know it. One that is broken is looked through all the same, for the types
- * that an editor can show.
+ * Returns a value's type, or `undefined` if errors hide it. A broken value is still inferred, for
+ * editors.
  */
 function typeOfTopLevel(
   inference: Inference,
@@ -136,7 +136,7 @@ function typeOfTopLevel(
   return usable ? evident : undefined;
 }
 
-/** Takes over what was recorded. What nothing decides is some type that stays unknown. */
+/** Copies recorded types into the result, and turns unsolved metas into type variables. */
 function keepTypes<Node>(
   solver: Solver,
   from: ReadonlyMap<Node, Type>,

@@ -7,7 +7,9 @@ import { quantify } from "./type-walk.ts";
 
 type TypesOf = (packageName: string) => ReadonlyMap<string, KindedType> | undefined;
 
-/** Looks up constructors; their signatures are made once. Only a broken value names an unknown one. */
+/**
+ * Returns a cached lookup of constructor signatures. Only a broken value names an unknown constructor.
+ */
 export function constructorSignatures(
   typesOf: TypesOf,
 ): (ref: ConstructorRef) => ConstructorSignature {

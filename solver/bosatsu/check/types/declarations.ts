@@ -93,7 +93,7 @@ function kindDeclaration(
   return { kinded: kindedType(declaration, subject), fault: shapeFault ?? varianceFault };
 }
 
-/** Nearly all constructors hide nothing, and there may be thousands of them and of parameters. */
+/** Adds a constructor's existentials to the scope, without copying in the usual case of none. */
 function withHidden<Shape>(
   shapes: ReadonlyMap<string, Shape>,
   hidden: ReadonlyMap<string, Shape> = new Map(),
@@ -158,7 +158,7 @@ function kindFor({ kind }: DeclaredParameter, shape: Shape | undefined): OpenKin
   return kind === undefined ? openKind(knownShape(shape ?? star)) : declaredKind(kind);
 }
 
-/** Nothing shows how an external type uses its parameters: what is not declared is not assumed. */
+/** Returns the kind of an external type, whose parameters are invariant unless declared otherwise. */
 function externalType(declaration: TypeDeclaration): Outcome {
   const params = declaration.params.map(({ name, variance, kind }) => ({
     name,

@@ -18,7 +18,7 @@ export type Fault =
       readonly wanted: Kind;
     };
 
-/** The same fault asked from the other side. */
+/** Swaps `actual` and `wanted` in a fault. */
 export function flip(fault: Fault | undefined): Fault | undefined {
   if (fault?.reason === "mismatch") {
     return { reason: "mismatch", actual: fault.wanted, wanted: fault.actual };

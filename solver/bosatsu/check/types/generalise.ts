@@ -5,8 +5,8 @@ import type { Skolem } from "./type-walk.ts";
 import { freeParts, quantify, replaceSkolems } from "./type-walk.ts";
 
 /**
- * The most general type of an expression that was inferred in a scope just closed. Its unsolved metas
- * and the variables of its own signature become `forall`, hidden types become `exists`.
+ * Returns the most general type of an expression that was inferred in a scope just closed. Its unsolved
+ * metas and the variables of its own signature become `forall`, hidden types become `exists`.
  */
 export function generalise(solver: Solver, type: Type): Type {
   const free = freeParts(type);
@@ -26,8 +26,8 @@ export function generalise(solver: Solver, type: Type): Type {
 }
 
 /**
- * The type of a part of an expression as seen from outside of a scope just closed. What the scope hid
- * becomes `exists`; nothing is generalised.
+ * Returns the type of a part of an expression as seen from outside of a scope just closed. What the
+ * scope hid becomes `exists`; nothing is generalised.
  */
 export function closeScope(solver: Solver, type: Type): Type {
   const free = freeParts(type);

@@ -52,7 +52,10 @@ type Scheme = {
   readonly result: Type;
 };
 
-/** When the function's name says enough: a `forall` over a function of as many parameters. */
+/**
+ * Returns the callee's scheme, if it is known without inference to be polymorphic and of the right
+ * arity.
+ */
 function schemeOf(inference: Inference, { fn, args }: Call): Scheme | undefined {
   const type = knownType(inference, fn);
   if (type?.tag !== "forall") return undefined;
@@ -74,7 +77,7 @@ function renameVariables(solver: Solver, { vars, body }: Quantified): Quantified
   return { tag: "forall", vars: renamed, body: substitute(body, new Map(pairs)) };
 }
 
-/** The polymorphic type of an expression that has one without inference. */
+/** Returns the polymorphic type of an expression that has one without inference. */
 function knownType(inference: Inference, expr: Expr): Type | undefined {
   if (isName(expr)) return prune(typeOfName(inference, expr));
   if (expr.tag === "annotate") return prune(substitute(expr.type, inference.typeVariables));
@@ -129,7 +132,7 @@ function openOuter(solver: Solver, type: Type): Type {
   return prune(type).tag === "forall" ? skolemiseRoot(solver, type, { from: "signature" }) : type;
 }
 
-/** The choice of all variables that makes the patterns these types. */
+/** Returns the choice of all variables that makes the patterns these types. */
 function decideBy(
   solver: Solver,
   { vars }: Scheme,
@@ -179,7 +182,7 @@ function general(inference: Inference, call: Call, then: Then): Step {
 type Arguments = {
   readonly call: Call;
   readonly params: readonly Type[];
-  /** The first argument that was not looked at. */
+  /** The index of the next argument to check. */
   readonly index: number;
 };
 
@@ -195,7 +198,7 @@ function askArguments(inference: Inference, args: Arguments, then: () => Step): 
   );
 }
 
-/** What is called need not be known as a function yet. */
+/** Unifies the callee's type with a function type of the call's arity. */
 function functionOf(inference: Inference, call: Call, fn: Type): FunctionParts | undefined {
   const { solver } = inference;
   const count = call.args.length;

@@ -23,10 +23,7 @@ export function bindAll(inference: Inference, { bindings }: Block): void {
 /** What a local and a top-level definition have in common. */
 export type Definition = Pick<Binding, "value" | "recursive"> & { readonly name: string };
 
-/**
- * The generalised type of a definition. When the text says it completely, a recursive definition may
- * call itself at other instances; otherwise it has one type in its own body.
- */
+/** Infers the generalised type of a definition. Polymorphic recursion requires a full annotation. */
 export function inferDefinition(
   inference: Inference,
   { value, recursive, name }: Definition,
@@ -49,7 +46,10 @@ export function inferDefinition(
   });
 }
 
-/** What is plain before inference, so that a wrong call of itself is blamed and not the definition. */
+/**
+ * Returns a def's type as far as its parameters show it, so that errors point at a wrong recursive
+ * call.
+ */
 function outline({ solver, typeVariables }: Inference, value: Expr): Type {
   if (value.tag !== "lambda") return newMeta(solver);
   const params = value.params.map(({ type }) => {

@@ -17,7 +17,7 @@ import { readType } from "./written-type.ts";
 type Lambda = Extract<Expr, { readonly tag: "lambda" }>;
 type Parameter = Lambda["params"][number];
 
-/** Only an annotated parameter may be polymorphic. */
+/** Infers the type of a lambda. Only an annotated parameter may be polymorphic. */
 export function inferLambda(inference: Inference, lambda: Lambda, then: Then): Step {
   const { solver } = inference;
   const params = lambda.params.map((param) => {
@@ -62,7 +62,7 @@ export function checkLambda(inference: Inference, lambda: Lambda, expected: Expe
   });
 }
 
-/** What a lambda is expected to be may not be known as a function yet. */
+/** Checks a lambda against a type that is not yet known to be a function. */
 function learnFunction(inference: Inference, lambda: Lambda, expected: Expected): Step {
   return inferLambda(inference, lambda, (actual) => {
     useAs(inference, { actual, expected, region: lambda.region });
@@ -70,10 +70,7 @@ function learnFunction(inference: Inference, lambda: Lambda, expected: Expected)
   });
 }
 
-/**
- * An annotation is what the body sees, also when the context knows better; what the context passes
- * must fit it.
- */
+/** Binds a parameter. The body sees its annotation, if any, which the `given` type must fit. */
 function takeParameter(inference: Inference, param: Parameter, given: Type): void {
   const { local } = param;
   const written = writtenType(inference, param);

@@ -16,7 +16,7 @@ type List = Extract<Expr, { readonly tag: "list" }>;
 
 const listConstant = constant("List");
 
-/** One type for all items, which the first one that says something decides. */
+/** Infers the type of a list literal. The first item that constrains the item type decides it. */
 export function inferList(inference: Inference, list: List): Type {
   const item = sharedPolymorphicType(inference, list) ?? newMeta(inference.solver);
   checkItems(inference, list, item);
@@ -53,8 +53,8 @@ function checkItems(inference: Inference, { items }: List, item: Type, because?:
 }
 
 /**
- * Names whose common type is polymorphic inside, such as `Option[forall a. a -> a]`, which no meta can
- * be.
+ * Returns the items' common type if they are names with an inner quantifier, such as `Option[forall a.
+ * a -> a]`. A meta cannot stand for such a type.
  */
 function sharedPolymorphicType(inference: Inference, { items }: List): Type | undefined {
   const [first] = items;

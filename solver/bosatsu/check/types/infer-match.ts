@@ -17,7 +17,7 @@ import { prune } from "./type-walk.ts";
 
 type Match = Extract<Expr, { readonly tag: "match" }>;
 
-/** The branch type that all others can be used as. */
+/** Infers the type of a match: the branch type that all other branches can be used as. */
 export function inferMatch(inference: Inference, match: Match, then: Then): Step {
   const { solver } = inference;
   enterScope(solver);
@@ -31,7 +31,7 @@ export function inferMatch(inference: Inference, match: Match, then: Then): Step
 type Branches = {
   readonly match: Match;
   readonly scrutinee: Type;
-  /** The first branch that was not looked at. */
+  /** The index of the next branch to check. */
   readonly index: number;
   readonly widest: Type | undefined;
 };
@@ -65,8 +65,8 @@ function widen(inference: Inference, branch: CoreBranch, type: Type, widest: Wid
 }
 
 /**
- * What an `exists` hides may differ from branch to branch: each branch chooses for itself. When nothing
- * is expected yet, the match decides what it is, as what its patterns hide has to be hidden again.
+ * Checks a match against a type. Each branch picks its own witness for an `exists`. If the type is
+ * still a meta, the match is inferred instead, so that existentials opened by patterns do not escape.
  */
 export function checkMatch(inference: Inference, match: Match, expected: Expected): Step {
   const { solver } = inference;
@@ -110,13 +110,13 @@ const withBranches: ReadonlySet<MatchOrigin> = new Set([
   "if-matches",
 ]);
 
-/** A match that the source does not show has no branch to speak of. */
+/** Returns why a branch must have its type. Branches of a generated match are not mentioned. */
 function becauseOfBranch(origin: MatchOrigin, index: number, why: Because): Because {
   if (!withBranches.has(origin)) return why;
   return { from: "branch", origin, index, why: why.from === "branch" ? why.why : why };
 }
 
-/** What an `exists` in the scrutinee hides is one type in all branches. */
+/** Infers the scrutinee's type, and opens its existentials once for all branches. */
 function inferScrutinee(inference: Inference, match: Match): Type {
   const { solver, judge } = inference;
   if (match.origin === "if") {

@@ -17,7 +17,7 @@ export function isName(expr: Expr): expr is Name {
   );
 }
 
-/** The polymorphic type of a name or literal. */
+/** Returns the polymorphic type of a name or literal. */
 export function typeOfName(inference: Inference, name: Name): Type {
   switch (name.tag) {
     case "local":
@@ -35,7 +35,7 @@ export function typeOfName(inference: Inference, name: Name): Type {
   }
 }
 
-/** The name as it stands in the source, for messages. */
+/** Returns the name as it stands in the source, for messages. */
 export function nameIn(expr: Expr): string | undefined {
   switch (expr.tag) {
     case "local":

@@ -65,7 +65,7 @@ function merge(all: readonly Bindings[]): Bindings {
   return new Map(all.flatMap((bindings) => [...bindings]));
 }
 
-/** The pattern is of type `own`; what it is compared with is a `type`. */
+/** Checks that a pattern of type `own` can match a value of `type`. */
 function fitsInto(inference: Inference, pattern: CorePattern, own: Type, type: Type): void {
   inference.patternTypes.set(pattern, own);
   useAs(inference, { actual: own, expected: { type, because }, region: pattern.region });
@@ -108,8 +108,8 @@ const listOwner: Owner = {
 };
 
 /**
- * The type arguments that a value of `type` has when it is one of the owner's. A `forall` goes into
- * them where that means the same; fresh metas when nothing is known.
+ * Returns the arguments of `type` as an instance of `owner`, or fresh metas if unknown. Pushes an outer
+ * `forall` into them where that is equivalent.
  */
 function argumentsOf(
   inference: Inference,
@@ -156,7 +156,7 @@ function constructorBindings(
   );
 }
 
-/** What the constructor hides is rigid from here on. */
+/** Returns the types of a constructor's fields, with fresh skolems for its existentials. */
 function fieldTypes(
   inference: Inference,
   { params, existentials, fields }: ConstructorSignature,
@@ -181,7 +181,7 @@ function namedBindings(inference: Inference, pattern: PatternOf<"as">, type: Typ
   return merge([inner, bindingOf(pattern.local, own)]);
 }
 
-/** `[]` or a constructor without arguments: it holds nothing of the type's parameters. */
+/** Recognizes `[]` and constructors without fields, which hold no value of the type's parameters. */
 function isBare(pattern: CorePattern): boolean {
   switch (pattern.tag) {
     case "as":
@@ -196,7 +196,7 @@ function isBare(pattern: CorePattern): boolean {
   }
 }
 
-/** Lets a value that holds nothing be one at any choice of what is open in its type. */
+/** Generalises the type of such an empty value over its metas and skolems. */
 function regeneralised({ solver }: Inference, type: Type): Type {
   const { metas, skolems } = freeParts(type);
   if (metas.length + skolems.length === 0 || spine(type).head.tag !== "constant") return type;
@@ -228,12 +228,12 @@ function variable({ name }: BoundVariable): Type {
   return { tag: "variable", name };
 }
 
-/** All alternatives bind the same names, each at one type. */
+/** Checks that all alternatives bind the same names, each at one type. */
 function unionBindings(inference: Inference, pattern: PatternOf<"union">, type: Type): Bindings {
   const before = inference.problems.length;
   const [first, ...rest] = pattern.alternatives.map((it) => ({
     region: it.region,
-    // A value that one alternative cannot be compared with is nothing for the others either.
+    // After one alternative fails, the others would only repeat the error.
     bindings: patternBindings(
       inference,
       it,
@@ -272,7 +272,10 @@ function reportUnshared(
   addProblem(inference, problem, region);
 }
 
-/** What the pattern is compared with must fit the annotation; its names see the annotation. */
+/**
+ * Checks that the matched type fits the annotation, and binds the pattern's names at the annotated
+ * type.
+ */
 function annotatedBindings(
   inference: Inference,
   pattern: PatternOf<"annotated">,

@@ -13,6 +13,8 @@ import type { Step } from "./step.ts";
 import { askCheck } from "./step.ts";
 import { freeParts, quantify, substitute } from "./type-walk.ts";
 
+// Infers and checks polymorphic types, which the literature calls sigma types.
+
 /** Does something before and after the inference of an expression, in the same scope. */
 export type Around = (body: Expr, infer: () => Type) => Type;
 
@@ -54,7 +56,7 @@ export function checkSigma(inference: Inference, expr: Expr, type: Type, because
   recordExpr(inference, expr, type);
 }
 
-/** The same as a step, for what may be at the top of a long chain. */
+/** Does what `checkSigma` does as a `Step`, so that long chains need no stack. */
 export function askSigma(
   inference: Inference,
   expr: Expr,
@@ -73,13 +75,16 @@ export function askSigma(
   });
 }
 
-/** The type that the text of a definition says completely, if it does. */
+/** Returns a definition's type if its annotations state it completely. */
 export function evidentType({ typeVariables }: Inference, expr: Expr): Type | undefined {
   const written = writtenType(expr);
   return written && substitute(written, typeVariables);
 }
 
-/** All branches must say the same. Goes down the last ones without a stack, since chains end there. */
+/**
+ * Returns the annotated type, on which all branches must agree. Loops over last branches, where chains
+ * get deep.
+ */
 function writtenType(expr: Expr): Type | undefined {
   const said: Type[] = [];
   let last = expr;

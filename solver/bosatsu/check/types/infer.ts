@@ -44,7 +44,7 @@ function run(inference: Inference, first: Step): Type {
   }
 }
 
-/** The type of an expression, without outer `forall`. Problems are reported on the way. */
+/** Infers the type of an expression, without outer `forall`. Problems are reported on the way. */
 function inferStep(inference: Inference, expr: Expr): Step {
   const { solver } = inference;
   switch (expr.tag) {
@@ -73,7 +73,7 @@ function inferStep(inference: Inference, expr: Expr): Step {
   }
 }
 
-/** Lets an expression be what is expected, or reports why it cannot be. */
+/** Checks an expression against the expected type, and reports a mismatch. */
 function checkStep(inference: Inference, expr: Expr, expected: Expected): Step {
   const { region } = expr;
   switch (expr.tag) {
@@ -107,7 +107,7 @@ function checkStep(inference: Inference, expr: Expr, expected: Expected): Step {
   return done(recordExpr(inference, expr, expected.type));
 }
 
-/** The type that the annotation says, whether the value fits it or not. */
+/** Checks a value against its annotation, and returns the annotated type either way. */
 function checkAnnotated(
   inference: Inference,
   expr: Extract<Expr, { readonly tag: "annotate" }>,

@@ -4,7 +4,7 @@ import type { Region } from "../../tree/source.ts";
 import type { BoundVariable, Type } from "../../tree/type.ts";
 import { newMeta, type Solver } from "./solver.ts";
 
-/** What is known while the values of one package are inferred. */
+/** The state of type inference for one top-level value. */
 export type Inference = {
   readonly solver: Solver;
   readonly names: Names;
@@ -16,9 +16,9 @@ export type Inference = {
   readonly exprTypes: Map<Expr, Type>;
   readonly patternTypes: Map<CorePattern, Type>;
   readonly problems: FoundProblem[];
-  /** The first place where a variable came to stand for each type that the package does not know. */
+  /** The first use of each inferred type from a package that is not imported. */
   readonly unknownTypes: Map<string, FoundProblem>;
-  /** Resolve found a fault in the value: a name in it may stand for nothing. */
+  /** Set when name resolution failed in this value, so that a name may be unbound. */
   readonly broken: boolean;
   /** Set when the value uses one whose type could not be found. */
   tainted: boolean;
@@ -28,7 +28,7 @@ export type FoundProblem = { readonly problem: TypeProblem; readonly region: Reg
 
 /** What names outside the value mean. */
 export type Names = {
-  /** `undefined` when the value has a type problem of its own. */
+  /** Returns `undefined` for a value that has a type error. */
   readonly global: (ref: GlobalRef) => Type | undefined;
   readonly constructor: (ref: ConstructorRef) => ConstructorSignature;
 };
@@ -47,7 +47,7 @@ export type ConstructorSignature = {
 /** What an expression has to be, and why. The type has no outer `forall`. */
 export type Expected = { readonly type: Type; readonly because: Because };
 
-/** The judgements call each other; this record ties the knot between their files. */
+/** The entry points of `infer.ts`, passed as a record to avoid an import cycle. */
 export type Judge = {
   /** A type without outer `forall`. */
   readonly infer: (inference: Inference, expr: Expr) => Type;

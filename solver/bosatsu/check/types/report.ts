@@ -10,10 +10,12 @@ import { subsume, unify } from "./subsume.ts";
 
 import { prune, zonk } from "./type-walk.ts";
 
-/** What did not fit: an expression of type `actual` at `region`, where `expected` was needed. */
+// Turns failures of unification and subsumption into type errors with a source position.
+
+/** An expression of type `actual` at `region`, where `expected` is needed. */
 type Place = { readonly actual: Type; readonly expected: Expected; readonly region: Region };
 
-/** Lets an expression of type `actual` be used as expected, or reports that it cannot be. */
+/** Checks that `actual` can be used as the expected type, and reports it if not. */
 export function useAs(inference: Inference, place: Place): boolean {
   const { solver } = inference;
   const { actual, expected } = place;
@@ -41,7 +43,7 @@ function settle(inference: Inference, place: Place, fault: Fault | undefined): b
   return fault === undefined;
 }
 
-/** Gives a place to the unknown types that variables have come to stand for since the last time. */
+/** Attributes to `region` the unimported types that the solver has met since the last call. */
 export function placeUnknown({ solver, unknownTypes }: Inference, region: Region): void {
   for (const { package: owner, name } of solver.unknown.splice(0)) {
     const key = `${owner}::${name}`;
@@ -141,7 +143,7 @@ function detailOf(actual: Type, expected: Type, fault: Mismatch): TypeDetail | u
 
 type Rigidity = { readonly skolem: Type; readonly known: Type | undefined };
 
-/** When one side is a variable that an annotation promised to leave open. */
+/** Recognizes a mismatch with a type variable that must stay polymorphic. */
 function mustStayOpen(solver: Solver, skolem: Type, known: Type): Rigidity | undefined {
   if (skolem.tag !== "skolem") return undefined;
   const from = solver.rigid.get(skolem.id)?.origin.from;
@@ -187,7 +189,7 @@ function rigidOrigin(solver: Solver, type: Type) {
   return { name: skolem.name, origin: solver.rigid.get(skolem.id)?.origin };
 }
 
-/** Fills in what has been found out since a problem was met. */
+/** Substitutes solved metas in the types of a problem. */
 export function zonkProblem(found: FoundProblem): FoundProblem {
   return { region: found.region, problem: zonkTypes(found.problem) };
 }

@@ -2,7 +2,7 @@ import type { BoundVariable, Type } from "../../tree/type.ts";
 import type { Quantified } from "./type-walk.ts";
 import { freeParts, kindsEqual, prune } from "./type-walk.ts";
 
-/** Whether two types are equal up to names and order of bound variables. */
+/** Tells whether two types are equal up to names and order of bound variables. */
 export function sameType(one: Type, other: Type): boolean {
   return same(one, other, undefined);
 }

@@ -37,7 +37,7 @@ export type ShapeScope = {
   readonly faults: DeclarationFault[];
 };
 
-/** Takes note of how a field's type uses the variables: it is the type of a value. */
+/** Constrains a field's type to have kind `*`. */
 export function useAsValue(scope: ShapeScope, type: Type): void {
   expectShape(scope, { type, actual: shapeOf(scope, type), expected: star });
 }

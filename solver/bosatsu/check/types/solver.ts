@@ -8,10 +8,9 @@ import type { Skolem } from "./type-walk.ts";
 import { functionArity, prune } from "./type-walk.ts";
 
 /**
- * What is known so far while types are solved. A level is how many generalising scopes are open: a
- * meta or skolem of a deeper level than the current one belongs to a scope that is closed, so a meta
- * may be generalised and a skolem may not be seen. (Rémy's levels, in place of a walk over the
- * environment.)
+ * The state of the unifier. `level` counts the open generalising scopes. A meta or skolem of a deeper
+ * level belongs to a closed scope, so the meta may be generalised and the skolem must not escape.
+ * (Rémy's levels, in place of a walk over the environment.)
  */
 export type Solver = {
   level: number;
@@ -24,7 +23,7 @@ export type Solver = {
   readonly kindOfConstant: (packageName: string, name: string) => Kind;
   /** Whether this package knows the types of another: its own, Predef's, and those that it imports from. */
   readonly isKnown: (packageName: string) => boolean;
-  /** Types that variables came to stand for although this package does not know them. */
+  /** Inferred types from packages that are not imported. */
   readonly unknown: TypeConstant[];
 };
 
@@ -86,12 +85,12 @@ function freshId(solver: Solver): number {
   return solver.nextId;
 }
 
-/** A name no source can have and no other call gives; `base` is empty when nobody chose one. */
+/** Returns a unique name that no source can contain. `base` may be empty. */
 export function freshName(solver: Solver, base: string): string {
   return `${plainName(base)}$${freshId(solver)}`;
 }
 
-/** For a scope that outlasts a call; `leaveScope` has to follow. */
+/** Opens a scope that outlasts the caller. `leaveScope` must follow. */
 export function enterScope(solver: Solver): void {
   solver.level += 1;
 }
@@ -110,7 +109,7 @@ export function inScope<Result>(solver: Solver, inside: () => Result): Result {
   }
 }
 
-/** Runs a relation between types; when it has a fault, nothing it solved stays. */
+/** Runs a unification or subsumption, and undoes its solutions if it fails. */
 export function attempt(solver: Solver, relate: () => Fault | undefined): Fault | undefined {
   const mark = solver.trail.length;
   const known = solver.unknown.length;
@@ -152,7 +151,7 @@ export function lowerLevel(solver: Solver, meta: Meta, level: number): void {
   meta.level = level;
 }
 
-/** The kind of a type in which no variable is free. */
+/** Returns the kind of a type in which no variable is free. */
 export function kindOf(solver: Solver, type: Type): Kind {
   const pruned = prune(type);
   switch (pruned.tag) {
@@ -219,7 +218,7 @@ function admit(solver: Solver, meta: Meta, type: Type): Fault | undefined {
   }
 }
 
-/** Remembers the types in what a variable stands for that this package does not know. */
+/** Records an inferred type if its package is not imported. */
 export function noteConstant(solver: Solver, constant: TypeConstant): void {
   if (!solver.isKnown(constant.package)) solver.unknown.push(constant);
 }

@@ -3,9 +3,8 @@ import type { Type } from "../../tree/type.ts";
 import type { Expected } from "./inference.ts";
 
 /**
- * A judgement up to the next expression that it has to ask about, and how it goes on from there. Chains
- * of calls, of bindings and of branches are thousands of expressions deep, and JavaScript's stack is
- * not: `judge` in infer.ts holds what is open in a list.
+ * A step of the type checker's trampoline: a result, or a subexpression to check and a continuation.
+ * Expressions can nest deeper than JavaScript's stack, so `infer.ts` keeps the continuations in a list.
  */
 export type Step =
   | { readonly tag: "done"; readonly type: Type }

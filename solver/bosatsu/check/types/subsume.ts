@@ -11,7 +11,7 @@ import { inScope, kindOf, newMeta, solve } from "./solver.ts";
 import { functionArity, hasQuantifier, prune, spine } from "./type-walk.ts";
 
 /**
- * Whether a value of type `actual` can be used as a `wanted`: a polymorphic type as each of its
+ * Checks whether a value of type `actual` can be used as a `wanted`: a polymorphic type as each of its
  * instances, a type as an `exists` that hides part of it, and so on inside by the variance of each
  * parameter. Solves metas on the way, also when there is a fault: see `attempt`.
  */
@@ -97,7 +97,10 @@ function subsumeMono(solver: Solver, actual: Type, wanted: Type): Fault | undefi
   return unify(solver, left, right);
 }
 
-/** Whether it is one as it stands, for choices that may be polymorphic themselves. */
+/**
+ * Tells whether `wanted` is an exact instance of `actual`, allowing polymorphic choices for its
+ * variables.
+ */
 function isInstance(solver: Solver, actual: Type, wanted: Type): boolean {
   const left = prune(actual);
   if (left.tag !== "forall") return false;
@@ -157,7 +160,7 @@ function subsumeInside(solver: Solver, left: Type, right: Type): Fault | undefin
   return inScope(solver, () => subsume(solver, left, right));
 }
 
-/** Two constants at the heads that can never be the same: the whole types are what does not fit. */
+/** Returns a fault for the whole types if their heads are different constants. */
 function differentHeads(left: Type, right: Type): Fault | undefined {
   const { head: one, args: ones } = spine(left);
   const { head: other, args: others } = spine(right);

@@ -6,14 +6,14 @@ import { predef } from "../../tree/type.ts";
 export type Quantified = Extract<Type, { readonly vars: readonly BoundVariable[] }>;
 export type Skolem = Extract<Type, { readonly tag: "skolem" }>;
 
-/** The type without solved metas at its root. */
+/** Returns the type without solved metas at its root. */
 export function prune(type: Type): Type {
   let pruned = type;
   while (pruned.tag === "meta" && pruned.meta.solution !== undefined) pruned = pruned.meta.solution;
   return pruned;
 }
 
-/** Head and arguments of a chain of applications. */
+/** Returns the head and arguments of a chain of applications. */
 export function spine(type: Type): { readonly head: Type; readonly args: readonly Type[] } {
   const args: Type[] = [];
   let head = prune(type);
@@ -26,7 +26,7 @@ export function spine(type: Type): { readonly head: Type; readonly args: readonl
 
 export type FunctionParts = { readonly params: readonly Type[]; readonly result: Type };
 
-/** Parameters and result of a type that is known to be a function. */
+/** Returns the parameters and result of a type that is known to be a function. */
 export function functionParts(type: Type): FunctionParts | undefined {
   const { head, args } = spine(type);
   const result = args.at(-1);
@@ -34,7 +34,7 @@ export function functionParts(type: Type): FunctionParts | undefined {
   return { params: args.slice(0, -1), result };
 }
 
-/** The number of parameters when the type is one of the constants `Fn1`, `Fn2`, ... */
+/** Returns the number of parameters when the type is one of the constants `Fn1`, `Fn2`, ... */
 export function functionArity(type: Type): number | undefined {
   if (type.tag !== "constant" || type.package !== predef) return undefined;
   const digits = /^Fn(\d+)$/.exec(type.name)?.[1];
@@ -63,7 +63,7 @@ function mapParts(type: Type, change: (part: Type) => Type): Type {
   }
 }
 
-/** The type with every solved meta replaced by its solution. */
+/** Returns the type with every solved meta replaced by its solution. */
 export function zonk(type: Type): Type {
   return mapParts(prune(type), zonk);
 }
@@ -87,7 +87,7 @@ export function substitute(type: Type, replacements: ReadonlyMap<string, Type>):
   return mapParts(pruned, (part) => substitute(part, replacements));
 }
 
-/** What stands free in a type, each in order of first appearance. */
+/** The free metas, skolems and variables of a type, in order of first appearance. */
 export type FreeParts = {
   readonly metas: Extract<Type, { readonly tag: "meta" }>[];
   readonly skolems: Skolem[];
@@ -135,7 +135,7 @@ function collectFree(type: Type, collection: Collection): void {
   }
 }
 
-/** Every mention of a declared type. */
+/** Yields every mention of a declared type. */
 export function* constantsIn(type: Type): Iterable<Extract<Type, { readonly tag: "constant" }>> {
   const pruned = prune(type);
   if (pruned.tag === "constant") yield pruned;
@@ -168,14 +168,17 @@ export function replaceMetas(type: Type, replacements: ReadonlyMap<Meta, Type>):
   return mapParts(pruned, (part) => replaceMetas(part, replacements));
 }
 
-/** `forall vars. body`, merged with a `forall` that stands there; `body` itself without variables. */
+/**
+ * Returns `forall vars. body`, merged with a `forall` that stands there; `body` itself without
+ * variables.
+ */
 export function quantify(tag: Quantified["tag"], vars: readonly BoundVariable[], body: Type): Type {
   if (vars.length === 0) return body;
   if (body.tag === tag) return { tag, vars: [...vars, ...body.vars], body: body.body };
   return { tag, vars, body };
 }
 
-/** Whether the type has a `forall` or `exists` somewhere, `forall` alone when `tag` says so. */
+/** Tells whether the type has a `forall` or `exists` somewhere, `forall` alone when `tag` says so. */
 export function hasQuantifier(type: Type, tag?: Quantified["tag"]): boolean {
   const pruned = prune(type);
   switch (pruned.tag) {

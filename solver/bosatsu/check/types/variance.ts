@@ -6,9 +6,9 @@ import type { KnownShape } from "./shape.ts";
 import { spine } from "./type-walk.ts";
 
 /**
- * The variances of one declaration's parameters. Those of the parameters themselves are the least
- * that all uses allow. An argument position of a higher-kinded parameter is invariant, which accepts
- * most types, unless that breaks a rule; then less is tried.
+ * Infers the least variances of a type's parameters that all uses allow. The argument positions of a
+ * higher-kinded parameter start invariant, which accepts most types, and are narrowed if that breaks a
+ * rule.
  */
 
 /** The variance of an argument position inside a kind; `fixed` when the source says it. */
@@ -76,7 +76,7 @@ export type Subject = {
 
 type Violation = { readonly fault: DeclarationFault; readonly slots: readonly Slot[] };
 
-/** Sets the variances. What comes back is a rule that no choice of them obeys. */
+/** Sets the variances. Returns a fault if no choice obeys all rules. */
 export function solveVariances(subject: Subject): DeclarationFault | undefined {
   const violation = analyse(subject);
   if (violation === undefined) return undefined;
@@ -178,7 +178,10 @@ function useVariable({ needed, slots }: Walk, name: string, position: Position):
   slots.set(name, known);
 }
 
-/** A type may stand inside of itself only where values come out: otherwise recursion needs no `def`. */
+/**
+ * Refuses a type that mentions itself in a negative position, which would allow recursion without a
+ * `def`.
+ */
 function useSelf({ violations }: Walk, { variance, path }: Position): void {
   if (variance === "co" || variance === "phantom") return;
   violations.push({ fault: { reason: "self", variance }, slots: path });

@@ -9,10 +9,7 @@ import type { Solver } from "./solver.ts";
 import { kindOf, newMeta } from "./solver.ts";
 import { prune, substitute } from "./type-walk.ts";
 
-/**
- * A type from the source, with its variables as the scope has them. Must be a value's type; if it
- * cannot be, any type will do from there on.
- */
+/** Reads a type annotation in the current scope. After a kind error, returns a fresh meta. */
 export function readType(inference: Inference, type: Type, region: Region): Type {
   const { solver, typeVariables } = inference;
   const read = substitute(type, typeVariables);
@@ -22,7 +19,7 @@ export function readType(inference: Inference, type: Type, region: Region): Type
   return newMeta(solver);
 }
 
-/** What is wrong with a written type that should be the type of a value. */
+/** Returns the kind error of a type that should have kind `*`, if any. */
 export function kindFault(solver: Solver, type: Type): KindProblem | undefined {
   const found = kindOfWritten(solver, type, new Map());
   if ("code" in found) return found;

@@ -1,7 +1,7 @@
 import type { External, Fn, Opaque, Resumable, Value } from "../../tree/value.ts";
 
-// What a host's function is given has been checked against its declared type: where one of these
-// throws, a package declares an external with another type than its host.
+// Narrows the arguments of native functions. Programs are type-checked, so these throw only when an
+// external is declared with another type than its implementation has.
 
 export function given(value: Value | undefined): Value {
   if (value === undefined) throw new TypeError("an argument is missing");
@@ -32,19 +32,18 @@ export function isOpaque(value: Value | undefined, name: string): value is Opaqu
   return typeof value === "object" && "opaque" in value && value.opaque === name;
 }
 
-/** The least or greatest bound when the number lies beyond it. */
 export function clamp(value: number | bigint, least: number, greatest: number): number {
   if (value < least) return least;
   return value > greatest ? greatest : Number(value);
 }
 
-/** Where a number stands in `0 .. size - 1`, if it does. */
+/** Returns an Int as an index, or `undefined` outside `0 .. size - 1`. */
 export function indexIn(value: Value | undefined, size: number): number | undefined {
   const index = intOf(value);
   return index >= 0 && index < size ? Number(index) : undefined;
 }
 
-/** The externals of one package: plain values, and functions that call back. */
+/** Builds the externals of one package: plain values, and functions that call back. */
 export function externalsOf(
   plain: Readonly<Record<string, Value>>,
   resumable: Readonly<Record<string, Resumable>> = {},

@@ -21,7 +21,7 @@ export type ArrayValue = Opaque & {
   readonly to: number;
 };
 
-/** As many items as the indices of other implementations reach. */
+/** The largest array, as in implementations with 32-bit indices. */
 const sizeMax = 2 ** 31 - 1;
 
 export function arrayOf(data: readonly Value[]): ArrayValue {
@@ -45,7 +45,7 @@ function itemsIn(value: Value | undefined): readonly Value[] {
   return arrayItems(asArray(value));
 }
 
-/** Index and both items, as far as the shorter array goes. */
+/** Zips two arrays, up to the length of the shorter. */
 function pairsIn(left: Value | undefined, right: Value | undefined): readonly [Value, Value][] {
   const others = itemsIn(right);
   return itemsIn(left)
@@ -53,7 +53,7 @@ function pairsIn(left: Value | undefined, right: Value | undefined): readonly [V
     .map((item, at) => [item, given(others[at])]);
 }
 
-/** From the first to the last, so that the sum of a lone `-0.0` is `-0.0`. */
+/** Adds without an initial zero, so that the sum of a lone `-0.0` is `-0.0`. */
 function sum(values: readonly number[]): number {
   return values.length === 0 ? 0 : values.reduce((total, value) => total + value);
 }
@@ -184,7 +184,7 @@ const resumable: Readonly<Record<string, Resumable>> = {
   },
 };
 
-/** Of equals the left one comes first, so that sorting keeps their order. */
+/** Merges two sorted runs stably. */
 function* merge(
   left: readonly Value[],
   right: readonly Value[],
@@ -202,5 +202,5 @@ function* merge(
   return [...merged, ...left.slice(l), ...right.slice(r)];
 }
 
-/** The host of Bosatsu/Collection/Array: indices are numbers of 64 bits, as host `int64` has them. */
+/** The native functions of Bosatsu/Collection/Array. Indices are represented as in `int64.ts`. */
 export const arrayExternals: ReadonlyMap<string, External> = externalsOf(plain, resumable);

@@ -20,7 +20,7 @@ function isBytes(value: Value | undefined): value is BytesValue {
   return isOpaque(value, "Bytes");
 }
 
-/** The text of whole UTF-8, a byte order mark included; `undefined` when it is not. */
+/** Decodes UTF-8 and keeps a byte order mark. Returns `undefined` for invalid input. */
 export function textFromUtf8(octets: Uint8Array): string | undefined {
   try {
     return new TextDecoder("utf-8", { fatal: true, ignoreBOM: true }).decode(octets);
@@ -59,7 +59,7 @@ function find(octets: Uint8Array, part: Uint8Array, start: number): number {
   return -1;
 }
 
-/** How many octets the code point takes that begins with this one; 0 when none does. */
+/** Returns the length of a UTF-8 sequence from its first octet, or 0 if that is invalid. */
 function utf8Length(first: number): number {
   if (first < 0x80) return 1;
   if (first >= 0xc2 && first < 0xe0) return 2;
@@ -125,5 +125,5 @@ const resumable: Readonly<Record<string, Resumable>> = {
   },
 };
 
-/** The host of Bosatsu/IO/Bytes. */
+/** The native functions of Bosatsu/IO/Bytes. */
 export const bytesExternals: ReadonlyMap<string, External> = externalsOf(plain, resumable);

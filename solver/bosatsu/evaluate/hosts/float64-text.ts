@@ -1,6 +1,6 @@
 /**
- * Float64 as text that reads back as the same number: digits with a point, an exponent after `E`
- * outside 0.001 .. 10,000,000, as Java's `Double.toString` writes them; `∞`, `-∞`, and NaN as its bits.
+ * Formats a Float64 so that it reads back exactly. Like Java's `Double.toString`, uses an exponent
+ * outside 0.001 .. 10,000,000. Writes `∞`, `-∞`, and NaN as its bits.
  */
 export function floatToText(value: number): string {
   if (Number.isNaN(value)) return "NaN:0x7ff8000000000000";
@@ -12,12 +12,12 @@ export function floatToText(value: number): string {
   );
 }
 
-/** `0.d1 d2 ..` times ten to one more than `exponent`: the first digit stands for 10^exponent. */
+/** Decimal digits, of which the first has the weight 10^exponent. */
 type Decimal = { readonly digits: string; readonly exponent: number };
 
 /**
- * The fewest digits that no other number has. Of two digits where one would do, the closer ones: that
- * differs only next to zero, where numbers are as far apart as they are large.
+ * Returns the fewest digits that identify the number. Prefers two digits to one where they are closer,
+ * which happens only for the smallest subnormals.
  */
 function shortest(value: number): Decimal {
   const fewest = decimalOf(value.toExponential());
@@ -41,7 +41,7 @@ function scientific(digits: string, exponent: number): string {
   return `${digits.charAt(0)}.${withoutZeros(digits.slice(1))}E${exponent}`;
 }
 
-/** At least one digit stays. */
+/** Strips trailing zeros, but keeps at least one digit. */
 function withoutZeros(digits: string): string {
   return digits.replace(/(?<=.)0+$/, "") || "0";
 }
@@ -72,14 +72,14 @@ export function floatFromText(text: string): number | undefined {
   return decimal.test(plainText) ? Number(plainText) : undefined;
 }
 
-/** The number whose 64 bits, in IEEE 754, are the low ones of `bits`. */
+/** Returns the number whose 64 bits, in IEEE 754, are the low ones of `bits`. */
 export function floatFromBits(bits: bigint): number {
   const view = new DataView(new ArrayBuffer(8));
   view.setBigUint64(0, BigInt.asUintN(64, bits));
   return view.getFloat64(0);
 }
 
-/** The 64 bits of a number in IEEE 754. Every NaN has the same ones. */
+/** Returns the 64 bits of a number in IEEE 754. Every NaN has the same ones. */
 export function floatBits(value: number): bigint {
   if (Number.isNaN(value)) return 0x7ff8_0000_0000_0000n;
   const view = new DataView(new ArrayBuffer(8));

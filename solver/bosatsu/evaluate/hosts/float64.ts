@@ -6,8 +6,8 @@ import { floatBits, floatFromBits, floatFromText, floatToText } from "./float64-
 import { roundToEven, wholeNumber } from "./int64.ts";
 
 /**
- * The host of Bosatsu/Num/Float64. What IEEE 754 does not settle to the last bit (sin, exp, pow and
- * their like) is whatever JavaScript's own functions give, and may differ between engines.
+ * The native functions of Bosatsu/Num/Float64. Those that IEEE 754 does not specify exactly (sin, exp,
+ * pow and the like) may differ between JavaScript engines.
  */
 export const float64Externals: ReadonlyMap<string, External> = externalsOf({
   abs: ofOne(Math.abs),

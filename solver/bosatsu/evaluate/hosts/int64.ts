@@ -4,8 +4,8 @@ import * as int from "../int.ts";
 import { externalsOf, floatOf, intOf } from "./arguments.ts";
 
 /**
- * The host of Bosatsu/Num/Int64. A number of 64 bits has the form of the Int of the same value, so
- * that one is turned into the other for nothing, and what stays small stays a JavaScript number.
+ * The native functions of Bosatsu/Num/Int64. An Int64 is represented like the Int of the same value, so
+ * conversion is free and small values stay JavaScript numbers.
  */
 export const int64Externals: ReadonlyMap<string, External> = externalsOf({
   min_i64: -(2n ** 63n),
@@ -33,7 +33,7 @@ export const int64Externals: ReadonlyMap<string, External> = externalsOf({
   eq_Int64: int.equalInt,
 });
 
-/** The number of 64 bits with the same low bits, in two's complement. */
+/** Wraps an Int to 64 bits, in two's complement. */
 function wrap(value: Value): Value {
   return typeof value === "bigint" ? int.fromBigInt(BigInt.asIntN(64, value)) : value;
 }
@@ -42,14 +42,14 @@ function wrapped(fn: (left: Value, right: Value) => Value): Fn {
   return (left: Value, right: Value) => wrap(fn(left, right));
 }
 
-/** The low 64 bits as a number that is not negative. */
+/** Returns the low 64 bits as a number that is not negative. */
 function unsigned(value: Value): Value {
   return typeof value === "number" && value >= 0
     ? value
     : int.fromBigInt(BigInt.asUintN(64, int.toBigInt(value)));
 }
 
-/** To the left when `places` is positive; else to the right, as `toRight` says. */
+/** Shifts left when `places` is positive, and otherwise right by `toRight`. */
 function shift(
   value: Value,
   places: number | bigint,
@@ -65,7 +65,7 @@ function shiftRight(value: Value, by: number): Value {
   return int.shiftRight(value, by);
 }
 
-/** The nearest whole number, the even one of two, when it has 64 bits. */
+/** Rounds half to even, and returns `None` if the result needs more than 64 bits. */
 function nearest(value: number): Value {
   const rounded = roundToEven(value);
   return rounded >= -(2 ** 63) && rounded < 2 ** 63 ? some(wholeNumber(rounded)) : none;
@@ -79,7 +79,7 @@ export function roundToEven(value: number): number {
   return rest > 0.5 || below % 2 !== 0 ? below + 1 : below;
 }
 
-/** The Int of a Float64 that is whole. */
+/** Returns the Int of a Float64 that is whole. */
 export function wholeNumber(value: number): Value {
   return Number.isSafeInteger(value) ? value + 0 : int.fromBigInt(BigInt(value));
 }

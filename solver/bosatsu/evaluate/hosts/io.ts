@@ -33,10 +33,10 @@ function failed(error: keyof typeof ioError, context: string): Outcome {
   return { ok: false, error: [ioError[error], context] };
 }
 
-/** How many octets are asked for at once: a host may have to make room for as many. */
+/** The most octets read at once, since a host may allocate a buffer of that size. */
 const chunkMax = 2 ** 16;
 
-/** Reads from standard input; `what` is the function that wants to. */
+/** Returns a `Prog` that reads standard input. `what` names the function in errors. */
 function reading(
   handle: Value | undefined,
   size: Value | undefined,
@@ -52,7 +52,7 @@ function reading(
   });
 }
 
-/** At most `max` characters. The last one is read to its end. */
+/** Reads at most `max` characters. The last one is read to its end. */
 function readText(host: ProgHost, max: number): Outcome {
   let octets = host.read(max);
   if (octets.length === 0) return done(none);
@@ -88,7 +88,7 @@ function write(
   return done(unit);
 }
 
-/** Goes on until the end, or until `limit` octets have been copied. */
+/** Copies standard input until it ends or `limit` octets have been copied. */
 function copy(
   host: ProgHost,
   target: Value | undefined,
@@ -106,7 +106,7 @@ function copy(
   }
 }
 
-/** What takes files, processes or a clock. The program is told, and may go on without. */
+/** Returns a `Prog` that raises `Unsupported`, from which the program may recover. */
 function unsupported(name: string): Prog {
   return effect(() => failed("Unsupported", name));
 }
@@ -135,8 +135,8 @@ function handleOf(stream: Handle["stream"]): Handle {
 }
 
 /**
- * The host of Bosatsu/IO/Core: the three streams. There are no files, no processes and no clock, and
- * the environment is empty.
+ * The native functions of Bosatsu/IO/Core. Only the standard streams work: there are no files,
+ * processes or clocks, and the environment is empty.
  */
 export const ioCoreExternals: ReadonlyMap<string, External> = externalsOf({
   path_sep: "/",
@@ -164,7 +164,7 @@ export const ioCoreExternals: ReadonlyMap<string, External> = externalsOf({
       }
       return copy(host, target, most, total);
     }),
-  // Nothing is held back, and the streams stay open.
+  // Nothing is buffered, and the streams stay open.
   flush: () => effect(() => done(unit)),
   close: () => effect(() => done(unit)),
   get_env: () => effect(() => done(none)),

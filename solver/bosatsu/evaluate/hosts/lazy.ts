@@ -3,7 +3,7 @@ import { unit } from "../../tree/value.ts";
 import { dataOf, fieldOf } from "../data.ts";
 import { externalsOf, fnOf, given, isOpaque } from "./arguments.ts";
 
-/** What is worked out when it is first asked for: `held` is a function up to then, its result after. */
+/** A delayed value. `held` is a function until it is forced, and then its result. */
 type LazyValue = Opaque & { readonly opaque: "Lazy"; held: Value; forced: boolean };
 
 function isLazy(value: Value | undefined): value is LazyValue {
@@ -24,7 +24,7 @@ function* force(delayed: Value | undefined): Resumption {
   return lazy.held;
 }
 
-/** The host of Bosatsu/Lazy. */
+/** The native functions of Bosatsu/Lazy. */
 export const lazyExternals: ReadonlyMap<string, External> = externalsOf(
   {
     lazy: (fn: Value): LazyValue => ({ opaque: "Lazy", held: fn, forced: false }),
@@ -32,15 +32,15 @@ export const lazyExternals: ReadonlyMap<string, External> = externalsOf(
   { get_Lazy: force },
 );
 
-// The constructors that Bosatsu/Eval hands over, by their place in their types.
+// The constructor indices of Bosatsu/Eval's types.
 const leaf = { done: 0, lazy: 1 } as const;
 const pure = 0;
 const runEval = 1;
 const last = 0;
 
 /**
- * The host of Bosatsu/Eval. `eval_loop` is given `RunStack(a, stack)` or `RunEval(eval, stack)` and
- * goes on until the last function of the stack gives an `Eval` that waits for nothing.
+ * The native interpreter of Bosatsu/Eval. `eval_loop` takes `RunStack(a, stack)` or `RunEval(eval,
+ * stack)`, and runs until no continuation is left.
  */
 export const evalExternals: ReadonlyMap<string, External> = externalsOf(
   {},
@@ -58,7 +58,10 @@ export const evalExternals: ReadonlyMap<string, External> = externalsOf(
   },
 );
 
-/** The value at the innermost place of an `Eval`; the functions around it are added to `pending`. */
+/**
+ * Returns the value at the innermost place of an `Eval`; the functions around it are added to
+ * `pending`.
+ */
 function* unwind(start: Value, pending: Fn[]): Resumption {
   let current = dataOf(start);
   while (current[0] !== pure) {
@@ -75,7 +78,7 @@ function* leafValue(value: Value): Resumption {
   return yield { fn: fnOf(held), args: [unit] };
 }
 
-/** The functions of a `Last(fn)` or `More(fn, rest)`, the first one at the end. */
+/** Returns the functions of a `Last(fn)` or `More(fn, rest)`, the first one at the end. */
 function functionsOf(stack: Value): Fn[] {
   const functions: Fn[] = [];
   let rest = dataOf(stack);

@@ -3,7 +3,7 @@ import { unit } from "../../tree/value.ts";
 import { dataOf, fieldOf } from "../data.ts";
 import { externalsOf, fnOf, given, isOpaque } from "./arguments.ts";
 
-/** A `Prog`: what to do, as a value. Nothing is done before `runProg` goes through it. */
+/** A description of effects. Nothing happens until `runProg` runs it. */
 export type Prog = Opaque & { readonly opaque: "Prog" } & (
     | { readonly tag: "pure" | "raise"; readonly value: Value }
     | { readonly tag: "flat_map" | "recover"; readonly first: Prog; readonly fn: Fn }
@@ -20,10 +20,10 @@ export type Outcome =
   | { readonly ok: true; readonly value: Value }
   | { readonly ok: false; readonly error: Value };
 
-/** All that a program can do to the world here: write to its two streams, and read the third. */
+/** The standard streams, which are a program's only input and output. */
 export type ProgHost = {
   readonly write: (stream: "stdout" | "stderr", octets: Uint8Array) => void;
-  /** At least one octet and at most `max`, in their order; none at the end. */
+  /** Reads between 1 and `max` octets, or none at the end of input. */
   readonly read: (max: number) => Uint8Array;
 };
 
@@ -60,7 +60,7 @@ function applyFix(argument: Value, fn: Fn): Prog {
   return { opaque: "Prog", tag: "apply_fix", argument, fn };
 }
 
-/** The host of Bosatsu/Prog. */
+/** The native functions of Bosatsu/Prog. */
 export const progExternals: ReadonlyMap<string, External> = externalsOf({
   pure: (value: Value): Prog => ({ opaque: "Prog", tag: "pure", value: given(value) }),
   raise_error: (value: Value): Prog => ({ opaque: "Prog", tag: "raise", value: given(value) }),
@@ -97,13 +97,10 @@ function newVar(value: Value): Var {
   return { opaque: "Var", value };
 }
 
-/** What waits for the end of the program inside: a function of its result, or of its error. */
+/** A pending continuation or error handler. */
 type Waiting = { readonly for: "result" | "error"; readonly fn: Fn };
 
-/**
- * Does what a `Prog` says, with a stack of its own: neither long nor deeply nested programs need
- * JavaScript's. `call` is `Evaluation.call`.
- */
+/** Runs a `Prog` on an explicit stack, so that it may nest to any depth. `call` is `Evaluation.call`. */
 export function runProg(program: Value, host: ProgHost, call: Call): Outcome {
   const waiting: Waiting[] = [];
   let current = asProg(program);
@@ -119,7 +116,7 @@ export function runProg(program: Value, host: ProgHost, call: Call): Outcome {
   }
 }
 
-/** The program to go on with, or how this one has ended. */
+/** Takes one step, and returns the next program or the outcome. */
 function step(
   current: Prog,
   waiting: Waiting[],
