@@ -9,8 +9,7 @@ import { libraryExternals } from "./evaluate/externals.ts";
 import { neededBy } from "./evaluate/needed.ts";
 import { valueText } from "./evaluate/value-text.ts";
 import { valueTypes } from "./evaluate/value-types.ts";
-import { problemCodes } from "./report/phases.ts";
-import { render } from "./report/render.ts";
+import { messages, render } from "./report/render.ts";
 import type { Source } from "./tree/source.ts";
 import { positionAt } from "./tree/source.ts";
 
@@ -102,7 +101,7 @@ describe("there are enough cases", () => {
     "MoreLints",
   ]);
 
-  for (const code of problemCodes.filter((it) => !shownElsewhere.has(it))) {
+  for (const code of Object.keys(messages).filter((it) => !shownElsewhere.has(it))) {
     test(`a program that is refused for ${code}`, () => {
       const heading = new RegExp(`^\\S+:\\d+:\\d+: ${code}(?: \\(lint\\)|:.*)?$`, "m");
       expect(cases.some(({ expected }) => heading.test(expected))).toBe(true);

@@ -75,9 +75,7 @@ export function librarySource(name: string): Source {
 
 /** Returns a library package's imports by scanning its text, which is much cheaper than parsing. */
 export function libraryImports(name: string): readonly string[] {
-  const { text } = librarySource(name);
-  const imports = [...text.matchAll(/^from[ \t]+([\w/]+)[ \t]+import\b/gm)];
-  const named = imports.flatMap(([, each]) => each ?? []);
+  const named = importsIn(librarySource(name).text);
   return name === predef ? named : [predef, ...named];
 }
 
@@ -91,4 +89,9 @@ export function parsedLibrary(name: string): PackageSyntax {
 /** Returns the name that a file seems to declare, even if it does not parse. */
 export function declaredName({ text }: Source): string | undefined {
   return /^package[ \t]+([\w/]+)/m.exec(text)?.[1];
+}
+
+/** Returns the packages that a text seems to import, even if it does not parse. */
+export function importsIn(text: string): readonly string[] {
+  return [...text.matchAll(/^from[ \t]+([\w/]+)[ \t]+import\b/gm)].flatMap(([, it]) => it ?? []);
 }

@@ -1,10 +1,5 @@
 import { compile } from "./compile.ts";
-import {
-  type EvaluateOptions,
-  type Evaluation,
-  evaluate,
-  evaluateDeep,
-} from "./evaluate/evaluate.ts";
+import { type EvaluateOptions, type Evaluation, evaluate } from "./evaluate/evaluate.ts";
 import { libraryExternals } from "./evaluate/externals.ts";
 import { neededBy } from "./evaluate/needed.ts";
 import { valueText } from "./evaluate/value-text.ts";
@@ -24,8 +19,6 @@ export type Running = {
 };
 
 export type RunOptions = {
-  /** The machine's own stack, in place of JavaScript's first. */
-  readonly deep?: boolean;
   readonly trace?: (line: string) => void;
   readonly externals?: Externals;
 } & EvaluateOptions;
@@ -42,7 +35,7 @@ export function run(body: string, options: RunOptions = {}): Running {
     ...libraryExternals(options.trace ?? (() => undefined)),
     ...(options.externals ?? []),
   ]);
-  const evaluation = (options.deep === true ? evaluateDeep : evaluate)(needed, externals, options);
+  const evaluation = evaluate(needed, externals, options);
   const types = valueTypes(needed, evaluation);
   const type = (value: string) => {
     const known = found.valueTypes.get(value);

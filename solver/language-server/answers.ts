@@ -1,25 +1,16 @@
-import { type Compilation, compile } from "../bosatsu/compile.ts";
+import { compile } from "../bosatsu/compile.ts";
 import { format } from "../bosatsu/format/format.ts";
 import { commentAbove, declarationAt } from "../bosatsu/inspect/comment-above.ts";
 import { type Completion, completionsAt, importEdit } from "../bosatsu/inspect/complete.ts";
 import { type Diagnostic, diagnosticsOf } from "../bosatsu/inspect/diagnostics.ts";
 import { inspect } from "../bosatsu/inspect/inspect.ts";
+import { compiled } from "../bosatsu/inspect/inspect-sources.ts";
 import { definitionAt, usesOf } from "../bosatsu/inspect/uses.ts";
 import { librarySources } from "../bosatsu/library/sources.ts";
 import { declaredName } from "../bosatsu/library-selection.ts";
 import type { Place, Region, Source } from "../bosatsu/tree/source.ts";
 
 // Diagnostics, hover, completion and renaming, independent of the language server protocol.
-
-
-let last: { readonly key: string; readonly compilation: Compilation } | undefined;
-
-/** Compiles the sources, and caches the last compilation. */
-export function compiled(sources: readonly Source[]): Compilation {
-  const key = JSON.stringify(sources.map(({ path, text }) => [path, text]));
-  if (last?.key !== key) last = { key, compilation: compile(sources, { lints: "warn" }) };
-  return last.compilation;
-}
 
 export function diagnose(sources: readonly Source[]): readonly Diagnostic[] {
   return diagnosticsOf(compiled(sources));

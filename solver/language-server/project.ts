@@ -1,6 +1,6 @@
 import path from "node:path";
 import type { Files } from "@receipts/command-line/world.ts";
-import { declaredName } from "../bosatsu/library-selection.ts";
+import { declaredName, importsIn } from "../bosatsu/library-selection.ts";
 import { plainSource, type Source } from "../bosatsu/tree/source.ts";
 
 /** The server reads at most this many files of a workspace, and warns if there are more. */
@@ -117,10 +117,6 @@ function filesByPackage(project: Project): ReadonlyMap<string, readonly string[]
     if (name !== undefined) files.set(name, [...(files.get(name) ?? []), file]);
   }
   return files;
-}
-
-function importsIn(text: string): readonly string[] {
-  return [...text.matchAll(/^from[ \t]+([\w/]+)[ \t]+import\b/gm)].flatMap(([, it]) => it ?? []);
 }
 
 /** Returns the candidate that shares the most folders with `from`; the shorter path breaks ties. */

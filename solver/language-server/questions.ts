@@ -6,9 +6,10 @@ import {
   ResponseError,
   type TextEdit,
 } from "vscode-languageserver/node";
+import { compiled } from "../bosatsu/inspect/inspect-sources.ts";
 import { definitionAt, usesOf } from "../bosatsu/inspect/uses.ts";
 import type { Place, Source } from "../bosatsu/tree/source.ts";
-import { compiled, completionsIn, definitionIn, formatted, hoverAt, rename } from "./answers.ts";
+import { completionsIn, definitionIn, formatted, hoverAt, rename } from "./answers.ts";
 import { type Library, libraryText } from "./library-files.ts";
 import { offsetAt, pathOf, rangeOf, uriOf } from "./places.ts";
 import { type Project, programAround, programOf, textOf } from "./project.ts";

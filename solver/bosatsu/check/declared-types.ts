@@ -4,9 +4,10 @@ import type {
   ResolvedPackage,
   TypeDeclaration,
 } from "../tree/core.ts";
-import { freeVariables, substitute } from "../tree/substitute.ts";
+import { substitute } from "../tree/substitute.ts";
 import type { BoundVariable, Type } from "../tree/type.ts";
-import { unapply } from "../tree/type.ts";
+import { argumentsByName, unapply } from "../tree/type.ts";
+import { freeVariables } from "../tree/type-leaves.ts";
 
 /** Looks up the types and constructors that a package can see. */
 export type DeclaredTypes = {
@@ -77,11 +78,7 @@ export function asDataType(declared: DeclaredTypes, type: Type): DataType | unde
  * holds, if anything, a `forall a. a`.
  */
 export function fieldTypes(data: DataType, variant: ConstructorDeclaration): readonly Type[] {
-  const given = new Map<string, Type>();
-  for (const [index, { name }] of data.declaration.params.entries()) {
-    const arg = data.args[index];
-    if (arg !== undefined) given.set(name, arg);
-  }
+  const given = argumentsByName(data.declaration.params, data.args);
   return variant.fields.map(({ type }) => {
     const instantiated = substitute(type, given);
     const free = freeVariables(instantiated);

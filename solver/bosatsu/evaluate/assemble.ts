@@ -8,29 +8,15 @@ export function assemble<Part extends object>(
   root: Part,
   open: (part: Part) => readonly (string | Part)[],
 ): string {
+  const left: (string | Part)[] = [root];
+  let text = "";
   try {
-    return joined(root, open);
+    for (let piece = left.pop(); piece !== undefined; piece = left.pop()) {
+      if (typeof piece === "string") text += piece;
+      else for (const each of open(piece).toReversed()) left.push(each);
+    }
+    return text;
   } catch (thrown) {
     throw asLimit(thrown);
   }
-}
-
-function joined<Part extends object>(
-  root: Part,
-  open: (part: Part) => readonly (string | Part)[],
-): string {
-  const left: (string | Part)[] = [root];
-  let text = "";
-  for (let piece = left.pop(); piece !== undefined; piece = left.pop()) {
-    if (typeof piece === "string") {
-      text += piece;
-    } else {
-      const pieces = open(piece);
-      for (let at = pieces.length - 1; at >= 0; at -= 1) {
-        const each = pieces[at];
-        if (each !== undefined) left.push(each);
-      }
-    }
-  }
-  return text;
 }

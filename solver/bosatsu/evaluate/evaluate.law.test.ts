@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { compile } from "../compile.ts";
 import type { Value } from "../tree/value.ts";
-import { evaluate, evaluateDeep } from "./evaluate.ts";
+import { evaluate } from "./evaluate.ts";
 import { predefExternals } from "./predef.ts";
 import { randomPackage, randomProgram } from "./random-program.testing.ts";
 import { slowly } from "./slow.testing.ts";
@@ -23,7 +23,7 @@ test("law: random programs give the same by closures, by the machine and as they
       const packages = [...library, program];
       const slow = slowly(packages, externals);
       const fast = evaluate(packages, externals);
-      const deep = evaluateDeep(packages, externals);
+      const deep = evaluate(packages, externals, { deep: true });
       const expected = names.map((name) => shown(slow(randomPackage, name)));
       expect(names.map((name) => shown(fast.value(randomPackage, name)))).toEqual(expected);
       expect(names.map((name) => shown(deep.value(randomPackage, name)))).toEqual(expected);

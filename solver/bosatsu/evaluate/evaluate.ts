@@ -1,10 +1,11 @@
 import type { CheckedPackage } from "../tree/checked.ts";
 import type { GlobalRef, TopLevel } from "../tree/core.ts";
+import { withoutTypes } from "../tree/expr-children.ts";
 import { predef } from "../tree/type.ts";
 import type { External, Externals, Fn, Value } from "../tree/value.ts";
 import { type Cell, type Code, frameOf, nothingCaptured } from "./code.ts";
 import { type Constructors, constructorsOf } from "./constructors.ts";
-import { inlinable, unwrap } from "./inline.ts";
+import { inlinable } from "./inline.ts";
 import { asLimit, EvaluationLimit, isStackOverflow } from "./limit.ts";
 import { callDeep, forceDeep } from "./machine.ts";
 import { type Meter, type MeterOptions, meterOf } from "./meter.ts";
@@ -33,6 +34,8 @@ export type EvaluateOptions = {
    * gigabyte, unless given.
    */
   readonly tasksMax?: number;
+  /** Runs on the machine's stack from the start, without trying JavaScript's first. */
+  readonly deep?: boolean | undefined;
   readonly notes?: Notes | undefined;
 } & MeterOptions;
 
@@ -45,7 +48,7 @@ const tasksMaxDefault = 4_000_000;
 export function evaluate(
   packages: readonly CheckedPackage[],
   externals: Externals,
-  { tasksMax = tasksMaxDefault, notes, ...options }: EvaluateOptions = {},
+  { tasksMax = tasksMaxDefault, deep = false, notes, ...options }: EvaluateOptions = {},
 ): Evaluation {
   const meter = meterOf(options);
   const program = load(packages, externals, { meter, notes });
@@ -55,7 +58,7 @@ export function evaluate(
       entryValue(lookUp(program, { package: packageName, name }), (cell) => {
         try {
           limits.begin();
-          return force(cell);
+          return deep ? forceDeep(cell, tasksMax) : force(cell);
         } catch (thrown) {
           return limits.again(thrown, () => forceDeep(cell, tasksMax));
         } finally {
@@ -65,41 +68,13 @@ export function evaluate(
     call: (fn, ...args) => {
       try {
         limits.begin();
-        return fn(...args);
+        return deep ? callDeep(fn, args, tasksMax) : fn(...args);
       } catch (thrown) {
         return limits.again(thrown, () => callDeep(fn, args, tasksMax));
       } finally {
         limits.end();
       }
     },
-  };
-}
-
-/** Works like `evaluate`, but always runs on the machine's stack and never tries JavaScript's first. */
-export function evaluateDeep(
-  packages: readonly CheckedPackage[],
-  externals: Externals,
-  { tasksMax = tasksMaxDefault, notes, ...options }: EvaluateOptions = {},
-): Evaluation {
-  const meter = meterOf(options);
-  const program = load(packages, externals, { meter, notes });
-  const limits = limiter(meter);
-  const limited = (deep: () => Value): Value => {
-    try {
-      limits.begin();
-      return deep();
-    } catch (thrown) {
-      throw limits.asThrown(thrown);
-    } finally {
-      limits.end();
-    }
-  };
-  return {
-    value: (packageName, name) =>
-      entryValue(lookUp(program, { package: packageName, name }), (cell) =>
-        limited(() => forceDeep(cell, tasksMax)),
-      ),
-    call: (fn, ...args) => limited(() => callDeep(fn, args, tasksMax)),
   };
 }
 
@@ -163,7 +138,7 @@ function globalOf(value: TopLevel, home: Home): Entry | undefined {
     return external && { tag: "external", external: callable(external) };
   }
   if (value.broken) return undefined;
-  const inner = unwrap(value.value);
+  const inner = withoutTypes(value.value);
   if (inner.tag === "global") {
     const same = lookUp(program, inner);
     if (same.tag === "value" || same.external.tag === "plain") return same;
@@ -263,7 +238,6 @@ type Limits = {
   readonly end: () => void;
   /** Starts over on the machine's stack after a stack overflow, and rethrows anything else. */
   readonly again: (thrown: unknown, deep: () => Value) => Value;
-  readonly asThrown: (thrown: unknown) => unknown;
 };
 
 /**
@@ -299,6 +273,5 @@ function limiter(meter: Meter | undefined): Limits {
         throw asThrown(last);
       }
     },
-    asThrown,
   };
 }

@@ -1,9 +1,9 @@
-import type { Expr, TopLevel } from "../tree/core.ts";
-import { expressionsIn } from "../tree/expr-children.ts";
+import type { ExprOf, TopLevel } from "../tree/core.ts";
+import { expressionsIn, withoutTypes } from "../tree/expr-children.ts";
 
 /** A top-level function that is short enough to inline. */
 export type Inlinable = {
-  readonly lambda: Extract<Expr, { readonly tag: "lambda" }>;
+  readonly lambda: ExprOf<"lambda">;
   /** How many expressions it is made of. */
   readonly size: number;
 };
@@ -20,7 +20,7 @@ export const slotsMax = 16;
 /** Returns a value's lambda if it can be inlined: it must be short and not recursive. */
 export function inlinable(value: TopLevel): Inlinable | undefined {
   if (value.tag === "external" || value.recursive) return undefined;
-  const lambda = unwrap(value.value);
+  const lambda = withoutTypes(value.value);
   if (lambda.tag !== "lambda") return undefined;
   let size = 0;
   for (const _ of expressionsIn(lambda)) {
@@ -28,14 +28,4 @@ export function inlinable(value: TopLevel): Inlinable | undefined {
     if (size > sizeMax) return undefined;
   }
   return { lambda, size };
-}
-
-/** What is left when notes on types are taken off. */
-export function unwrap(expr: Expr): Expr {
-  let inner = expr;
-  for (;;) {
-    if (inner.tag === "annotate") inner = inner.value;
-    else if (inner.tag === "generic") inner = inner.body;
-    else return inner;
-  }
 }

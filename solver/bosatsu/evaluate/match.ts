@@ -23,8 +23,8 @@ import {
 import { fillNode, type Orders, orderNode } from "./decision-node.ts";
 import { constantIn, knownOf, leafOf, operandOf, runOperand } from "./operand.ts";
 import { mapItems, matchOf, type Pattern } from "./pattern.ts";
-import { isListSearch, listSearch } from "./pattern-list.ts";
-import { isTextSearch, textSearch } from "./pattern-text.ts";
+import { isSearch, listSearch } from "./pattern-list.ts";
+import { textSearch } from "./pattern-text.ts";
 
 /** A branch as translated, its pattern still to be turned into tests. */
 export type SourceBranch = {
@@ -66,12 +66,10 @@ function branchOf({ pattern, guard, body }: SourceBranch): Branch {
 
 /** Returns a search if lengthening the pattern's first glob can give another match. */
 function searchOf(pattern: Pattern): Search | undefined {
-  if (pattern.tag === "list" && isListSearch(pattern.parts)) {
+  if (pattern.tag === "list" && isSearch(pattern.parts)) {
     return listSearch(mapItems(pattern.parts));
   }
-  return pattern.tag === "text" && isTextSearch(pattern.parts)
-    ? textSearch(pattern.parts)
-    : undefined;
+  return pattern.tag === "text" && isSearch(pattern.parts) ? textSearch(pattern.parts) : undefined;
 }
 
 /** `test` is present when the match only turns a comparison of two Ints into a Bool. */

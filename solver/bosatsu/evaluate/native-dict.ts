@@ -12,16 +12,12 @@ import {
   withEntry,
   withoutEntry,
 } from "./dict-entries.ts";
+import { textOf } from "./hosts/arguments.ts";
 import { compare } from "./int.ts";
 import { compareText, orderOfTexts } from "./text.ts";
 
 /** `cmp_String`. A dictionary that is ordered by this very function can be searched without calling it. */
 export const compareStrings: Fn = (left, right) => compareText(textOf(left), textOf(right));
-
-function textOf(value: Value | undefined): string {
-  if (typeof value !== "string") throw new Error(`not a String: ${String(value)}`);
-  return value;
-}
 
 const byText: KeyOrder = (left, right) => orderOfTexts(textOf(left), textOf(right));
 

@@ -20,8 +20,8 @@ export type TestedPackage =
 export type TestHost = {
   readonly externals: Externals;
   readonly prog: ProgHost;
-  /** `evaluate` unless it is given. */
-  readonly evaluate?: typeof evaluate;
+  /** See `EvaluateOptions`. */
+  readonly deep?: boolean;
   /** Records the source positions of assertions, if given. */
   readonly places?: TestPlaces | undefined;
 };
@@ -83,9 +83,9 @@ function testValue(
   { tag, value: entry }: Extract<Entry, { readonly value: string }>,
   packageName: string,
   needed: readonly CheckedPackage[],
-  { externals, prog, places, evaluate: evaluator = evaluate }: TestHost,
+  { externals, prog, places, deep }: TestHost,
 ): Value {
-  const evaluation = evaluator(needed, externals, { notes: places?.notes });
+  const evaluation = evaluate(needed, externals, { deep, notes: places?.notes });
   const value = evaluation.value(packageName, entry);
   if (tag === "Test") return value;
   // A ProgTest holds a function of the arguments of a command line.

@@ -29,7 +29,7 @@ export function listMatch({ head, globs }: Parts): Match {
 }
 
 /** Tells whether a guard takes part in the search: the pattern begins with a glob that has a choice. */
-export function isListSearch(parts: ListParts<unknown>): boolean {
+export function isSearch(parts: ListParts<unknown>): boolean {
   return parts.head.length === 0 && parts.globs.length > 1;
 }
 
@@ -112,7 +112,7 @@ function runAt(run: readonly Match[], list: Value, frame: Frame): Value | undefi
   return cell;
 }
 
-function globAt(globs: Parts["globs"], at: number): Glob {
+export function globAt<Item>(globs: readonly Item[], at: number): Item {
   const glob = globs[at];
   if (glob === undefined) throw new Error(`no glob ${at} in a pattern of ${globs.length}`);
   return glob;

@@ -1,5 +1,6 @@
-import type { Value } from "../tree/value.ts";
 import type { Frame, Match, Search } from "./code.ts";
+import { textOf } from "./hosts/arguments.ts";
+import { globAt, type ListParts } from "./pattern-list.ts";
 import { findText, standsAt, unitsAt, unitsBefore } from "./text.ts";
 
 /** Matches string patterns, with the same search as `pattern-list.ts`. */
@@ -10,13 +11,7 @@ export type TextPiece =
   /** One code point; no slot for `$.{_}`. */
   | { readonly tag: "char"; readonly slot: number | undefined };
 
-export type TextParts = {
-  readonly head: readonly TextPiece[];
-  readonly globs: readonly {
-    readonly slot: number | undefined;
-    readonly run: readonly TextPiece[];
-  }[];
-};
+export type TextParts = ListParts<TextPiece>;
 
 type Glob = TextParts["globs"][number];
 
@@ -27,10 +22,6 @@ export function textMatch({ head, globs }: TextParts): Match {
     if (end === -1) return false;
     return globs.length === 0 ? end === text.length : globsFrom(globs, 0, { text, frame }, end);
   };
-}
-
-export function isTextSearch({ head, globs }: TextParts): boolean {
-  return head.length === 0 && globs.length > 1;
 }
 
 /** Lengthens the first glob. The place of a solution is where the run after it begins. */
@@ -131,15 +122,4 @@ function runBeforeEnd(run: readonly TextPiece[], subject: Subject, from: number)
     fill(piece, subject, at, end);
   }
   return at < from ? -1 : at;
-}
-
-function globAt(globs: TextParts["globs"], at: number): Glob {
-  const glob = globs[at];
-  if (glob === undefined) throw new Error(`no glob ${at} in a pattern of ${globs.length}`);
-  return glob;
-}
-
-function textOf(value: Value): string {
-  if (typeof value !== "string") throw new Error(`not a String: ${String(value)}`);
-  return value;
 }

@@ -51,7 +51,8 @@ export function matchOf(pattern: Pattern): Match {
       return matchesAll;
     case "bind":
       return bindMatch(pattern.slot);
-    case "literal": {
+    case "literal":
+    case "boolean": {
       const literal = pattern.value;
       return (value) => value === literal;
     }
@@ -59,10 +60,7 @@ export function matchOf(pattern: Pattern): Match {
       const literal = pattern.value;
       return (value) => typeof value === "number" && equalFloat(value, literal);
     }
-    case "boolean": {
-      const wanted = pattern.value;
-      return (value) => value === wanted;
-    }
+
     case "tagged":
       return taggedMatch(pattern.index, pattern.siblings, pattern.fields);
     case "list":

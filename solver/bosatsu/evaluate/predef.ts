@@ -1,8 +1,9 @@
 import { predef } from "../tree/type.ts";
-import { type External, type Externals, type Fn, none, some, type Value } from "../tree/value.ts";
+import { type Externals, type Fn, none, some, type Value } from "../tree/value.ts";
 import { assemble } from "./assemble.ts";
 import { isData, itemsOf } from "./data.ts";
 import { compareFloat, equalFloat } from "./float.ts";
+import { externalsOf, floatOf, textOf } from "./hosts/arguments.ts";
 import * as int from "./int.ts";
 import { EvaluationLimit } from "./limit.ts";
 import { compareStrings } from "./native-dict.ts";
@@ -22,11 +23,7 @@ export function predefExternals(trace: (line: string) => void): Externals {
     trace: traced,
     todo,
   };
-  const externals = Object.entries(values).map(([name, value]): [string, External] => [
-    name,
-    { tag: "plain", value },
-  ]);
-  return new Map([[predef, new Map(externals)]]);
+  return new Map([[predef, externalsOf(values)]]);
 }
 
 function todo(): never {
@@ -107,16 +104,6 @@ function charAt(value: Value): Value {
   const isCodePoint = typeof value === "number" && value >= 0 && value <= 0x10ffff;
   const isSurrogate = isCodePoint && value >= 0xd800 && value <= 0xdfff;
   return isCodePoint && !isSurrogate ? some(String.fromCodePoint(value)) : none;
-}
-
-function textOf(value: Value | undefined): string {
-  if (typeof value !== "string") throw new Error(`not a String: ${String(value)}`);
-  return value;
-}
-
-function floatOf(value: Value | undefined): number {
-  if (typeof value !== "number") throw new Error(`not a Float64: ${String(value)}`);
-  return value;
 }
 
 /** Formats a value without knowing its type, so constructors appear as numbers. */

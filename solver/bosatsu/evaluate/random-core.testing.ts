@@ -1,4 +1,4 @@
-import type { CoreBranch, CorePattern, Expr, Guard, Local } from "../tree/core.ts";
+import type { CoreBranch, CorePattern, Expr, ExprOf, Guard, Local } from "../tree/core.ts";
 import { predef } from "../tree/type.ts";
 
 /** What random programs are made of: choices, types, and core without places. */
@@ -80,7 +80,7 @@ export function mention({ id, name }: Local): Expr {
 
 export const wildcard: CorePattern = { tag: "wildcard", region };
 
-export function literal(value: bigint): Extract<Expr, { tag: "literal" }> {
+export function literal(value: bigint): ExprOf<"literal"> {
   return { tag: "literal", literal: { tag: "int", value }, region };
 }
 
@@ -108,6 +108,6 @@ export function branch(pattern: CorePattern, guard: Guard | undefined, body: Exp
   return { pattern, guard, body, patternRegion: region, region };
 }
 
-export function intLiteral(random: Random): Extract<Expr, { tag: "literal" }> {
+export function intLiteral(random: Random): ExprOf<"literal"> {
   return literal(random.pick([0n, 1n, 2n, 1n, 0n, -1n, 9007199254740991n, 18446744073709551616n]));
 }

@@ -4,14 +4,7 @@ import type { AssertionPlace, TestPlaces } from "./test-places.ts";
 
 /** A line of a test report: a suite or an assertion, with its nesting depth. */
 export type TestLine =
-  | {
-      readonly tag: "suite";
-      readonly depth: number;
-      readonly name: string;
-      /** Assertions in it, at any depth. */
-      readonly passed: number;
-      readonly failed: number;
-    }
+  | Readonly<Suite>
   | {
       readonly tag: "assertion";
       readonly depth: number;
@@ -21,18 +14,13 @@ export type TestLine =
       readonly place: AssertionPlace | undefined;
     };
 
+/** `passed` and `failed` count its assertions at any depth. */
+type Suite = { tag: "suite"; depth: number; name: string; passed: number; failed: number };
+
 export type FailedAssertion = {
   /** The names of the suites around it, from the outside. */
   readonly suites: readonly string[];
   readonly message: string;
-};
-
-type OpenSuite = {
-  readonly tag: "suite";
-  readonly depth: number;
-  readonly name: string;
-  passed: number;
-  failed: number;
 };
 
 /** The index of the constructor `Assertion`. */
@@ -41,7 +29,7 @@ const assertion = 0;
 /** Flattens a `Test` value into lines, without recursion, since suites may nest deeply. */
 export function testLines(test: Value, places?: TestPlaces): readonly TestLine[] {
   const lines: TestLine[] = [];
-  const suites: OpenSuite[] = [];
+  const suites: Suite[] = [];
   const left: { readonly value: Value; readonly depth: number }[] = [{ value: test, depth: 0 }];
   for (let next = left.pop(); next !== undefined; next = left.pop()) {
     const { depth } = next;
@@ -54,7 +42,7 @@ export function testLines(test: Value, places?: TestPlaces): readonly TestLine[]
       for (const suite of suites) suite[passed ? "passed" : "failed"] += 1;
     } else {
       const name = String(fieldOf(data, 1));
-      const suite: OpenSuite = { tag: "suite", depth, name, passed: 0, failed: 0 };
+      const suite: Suite = { tag: "suite", depth, name, passed: 0, failed: 0 };
       lines.push(suite);
       suites.push(suite);
       const inside = itemsOf(fieldOf(data, 2)).map((value) => ({ value, depth: depth + 1 }));

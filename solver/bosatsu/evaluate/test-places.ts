@@ -1,8 +1,8 @@
+import { withoutTypes } from "../tree/expr-children.ts";
 import type { Place } from "../tree/source.ts";
 import { predef } from "../tree/type.ts";
 import type { Data, Value } from "../tree/value.ts";
 import { isData } from "./data.ts";
-import { unwrap } from "./inline.ts";
 import type { Notes } from "./notes.ts";
 
 /** Where an assertion is written. */
@@ -28,7 +28,7 @@ export function testPlaces(): TestPlaces {
     notes: {
       constructed: (ref, [, message], made) => {
         if (ref.package !== predef || ref.name !== "Assertion") return undefined;
-        const isWhole = message !== undefined && unwrap(message).tag === "literal";
+        const isWhole = message !== undefined && withoutTypes(message).tag === "literal";
         return (value) => {
           if (value !== undefined && isData(value)) {
             places.set(value, { made, isWhole, listed: undefined });
@@ -38,8 +38,8 @@ export function testPlaces(): TestPlaces {
       },
       listed: (item, place) => {
         // What calls a parameter, as `map_List` does, says nothing of this assertion.
-        const call = unwrap(item);
-        const named = call.tag === "apply" ? unwrap(call.fn) : call;
+        const call = withoutTypes(item);
+        const named = call.tag === "apply" ? withoutTypes(call.fn) : call;
         if (named.tag !== "global") return undefined;
         return (value) => {
           const known = at(value);

@@ -1,4 +1,5 @@
-import type { Binding, CoreBranch, Expr, GlobalRef, Guard, LocalId } from "../tree/core.ts";
+import type { Binding, CoreBranch, Expr, ExprOf, GlobalRef, Guard, LocalId } from "../tree/core.ts";
+import { withoutTypes } from "../tree/expr-children.ts";
 import type { Region } from "../tree/source.ts";
 import type { Literal } from "../tree/syntax.ts";
 import type { External, Value } from "../tree/value.ts";
@@ -8,7 +9,7 @@ import { againCode, constructCode, constructorValue, externalCode, listCode } fr
 import { functionCode as closureCode } from "./close.ts";
 import { asFn, type Code, constantCode, type Run } from "./code.ts";
 import { type Constructors, constructorOf } from "./constructors.ts";
-import { type Inlinable, inlinedMax, slotsMax, unwrap } from "./inline.ts";
+import { type Inlinable, inlinedMax, slotsMax } from "./inline.ts";
 import { fromBigInt } from "./int.ts";
 import { matchCode, type SourceBranch } from "./match.ts";
 import type { Meter } from "./meter.ts";
@@ -62,7 +63,7 @@ export function translate(
 ): Translation {
   const scope = newScope(undefined, 0);
   const at: At = { scope, surroundings, tail: undefined, room: { left: inlinedMax } };
-  const fn = unwrap(expr);
+  const fn = withoutTypes(expr);
   const code =
     fn.tag === "lambda" && self !== undefined
       ? lambdaCode(fn, at, { head: { tag: "global", ...self }, outer: [], groups: 0 })
@@ -126,7 +127,7 @@ function valueCode(expr: Expr, at: At): Code {
 
 /** Returns the value of a constructor that is not called here. */
 function constructorAlone(
-  { ref, region }: Extract<Expr, { tag: "constructor" }>,
+  { ref, region }: ExprOf<"constructor">,
   { constructors, notes, path }: Surroundings,
 ): Value {
   const { index, arity, isBool } = constructorOf(constructors, ref);
@@ -169,7 +170,7 @@ type Def = {
   readonly groups: number;
 };
 
-type Lambda = Extract<Expr, { tag: "lambda" }>;
+type Lambda = ExprOf<"lambda">;
 
 function lambdaCode(expr: Lambda, at: At, def: Def | undefined): Code {
   const { meter } = at.surroundings;
@@ -181,7 +182,7 @@ function lambdaCode(expr: Lambda, at: At, def: Def | undefined): Code {
   const inside = { ...at, scope, tail: undefined };
   if (def === undefined) return closureCode(scope.lambda, valueCode(expr.body, inside), meter);
   const groups = def.groups + 1;
-  const next = unwrap(expr.body);
+  const next = withoutTypes(expr.body);
   if (next.tag === "lambda") {
     const outer = [...def.outer, ...params];
     const inner = lambdaCode(next, inside, { head: def.head, outer, groups });
@@ -200,7 +201,7 @@ function bindOuter(scope: Scope, id: LocalId): number {
   return slot;
 }
 
-type Apply = Extract<Expr, { tag: "apply" }>;
+type Apply = ExprOf<"apply">;
 
 function callCode(expr: Apply, at: At): Code {
   const { scope } = at;
@@ -244,7 +245,7 @@ function callOf(
 ): Code {
   const { scope, surroundings } = at;
   const args = [...first, ...rest.map((arg) => valueCode(arg, at))];
-  const fn = unwrap(callee);
+  const fn = withoutTypes(callee);
   if (fn.tag === "constructor") {
     const made = constructCode(constructorOf(surroundings.constructors, fn.ref), args);
     const { notes, path } = surroundings;
@@ -309,10 +310,10 @@ function countingCode({ step }: Meter): Code {
 /** Returns the arguments of all groups when the expression calls the def that `tail` describes. */
 function selfCallArgs(expr: Expr, tail: SelfCall): readonly Expr[] | undefined {
   const groups: (readonly Expr[])[] = [];
-  let head = unwrap(expr);
+  let head = withoutTypes(expr);
   while (head.tag === "apply") {
     groups.unshift(head.args);
-    head = unwrap(head.fn);
+    head = withoutTypes(head.fn);
   }
   return groups.length === tail.groups && isNamed(head, tail.head) ? groups.flat() : undefined;
 }
@@ -335,7 +336,7 @@ function blockOf(bindings: readonly Binding[], body: Expr, at: At): Code {
 }
 
 function bindingCode({ value, recursive, local }: Binding, at: At): Code {
-  const fn = unwrap(value);
+  const fn = withoutTypes(value);
   return recursive && fn.tag === "lambda"
     ? lambdaCode(fn, at, { head: { tag: "local", id: local.id }, outer: [], groups: 0 })
     : valueCode(value, at);
@@ -345,7 +346,7 @@ function bindingCode({ value, recursive, local }: Binding, at: At): Code {
  * Translates a match. The decision tree's slots lie above those of the patterns, the guards and the
  * scrutinee, which are live at the same time. Bodies may reuse them.
  */
-function matchOf(expr: Extract<Expr, { tag: "match" }>, at: At): Code {
+function matchOf(expr: ExprOf<"match">, at: At): Code {
   const { scope } = at;
   const { top: before } = scope;
   scope.top = scope.depth;

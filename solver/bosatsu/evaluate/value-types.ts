@@ -1,7 +1,7 @@
 import type { CheckedPackage } from "../tree/checked.ts";
 import type { ConstructorDeclaration, GlobalRef, TypeDeclaration } from "../tree/core.ts";
 import { substitute } from "../tree/substitute.ts";
-import { applyType, predef, type Type, unapply } from "../tree/type.ts";
+import { applyType, argumentsByName, predef, type Type, unapply } from "../tree/type.ts";
 import type { Value } from "../tree/value.ts";
 import { asFn } from "./code.ts";
 import { dataOf, fieldOf, itemsOf } from "./data.ts";
@@ -130,11 +130,7 @@ function declaredShape(
   args: readonly Type[],
   types: ValueTypes,
 ): Shape {
-  const given = new Map<string, Type>();
-  for (const [at, param] of params.entries()) {
-    const arg = args[at];
-    if (arg !== undefined) given.set(param.name, arg);
-  }
+  const given = argumentsByName(params, args);
   switch (body.tag) {
     case "external":
       return { tag: "external", name };

@@ -3,6 +3,7 @@ import { importEdit } from "../inspect/complete.ts";
 import { libraryNames } from "../library-selection.ts";
 import { render } from "../report/render.ts";
 import { listed } from "../report/suggest.ts";
+import { interfaceOf } from "../resolve/interface.ts";
 import { shippedPackage } from "../shipped-library.ts";
 import type { CheckedPackage } from "../tree/checked.ts";
 import { isLint, type Problem } from "../tree/problem.ts";
@@ -46,7 +47,8 @@ export function ask(sources: readonly Source[], expression: string): Asked | Ref
     if (errors.length === 0) return lookUp(compilation, asked.path, name);
     const missing = errors.flatMap((problem) => importFor(compilation, problem, from) ?? []);
     const [first] = missing;
-    if (first === undefined) return { ok: false, faults: told(compilation, errors, asked, from) };
+    if (first === undefined)
+      return { ok: false, faults: renderErrors(compilation, errors, asked, from) };
     const edit = importEdit(text, first);
     text = text.slice(0, edit.at) + edit.text + text.slice(edit.at);
   }
@@ -87,18 +89,13 @@ function exportersOf(name: string, packages: readonly CheckedPackage[]): readonl
   const known = new Map(packages.map((it) => [it.resolved.name, it]));
   for (const each of libraryNames()) if (!known.has(each)) known.set(each, shippedPackage(each));
   return [...known].flatMap(([owner, { resolved }]) => {
-    const isExported = resolved.exports.some((item) => {
-      if (item.tag === "value") return item.name === name;
-      const body = resolved.types.find((it) => it.name === item.name)?.body;
-      const constructors = item.constructors && body?.tag === "data" ? body.constructors : [];
-      return constructors.some((it) => it.name === name);
-    });
-    return isExported ? [owner] : [];
+    const { values, constructors } = interfaceOf(resolved);
+    return values.has(name) || constructors.has(name) ? [owner] : [];
   });
 }
 
 /** Renders errors, with positions in the expression counted from its start. */
-function told(
+function renderErrors(
   { packages, texts }: Compilation,
   errors: readonly Problem[],
   { path, text }: Source,

@@ -1,5 +1,6 @@
 import type { Compilation } from "../compile.ts";
 import { libraryNames } from "../library-selection.ts";
+import { contextualWords, reservedWords } from "../parse/keyword.ts";
 import { typeText } from "../report/type-text.ts";
 import { shippedPackage } from "../shipped-library.ts";
 import type { CheckedPackage } from "../tree/checked.ts";
@@ -16,12 +17,7 @@ export type Completion = {
   readonly from: string | null;
 };
 
-const keywords = [
-  ..."case def elif else enum export exposes external for from if import in loop match matches".split(
-    " ",
-  ),
-  ..."operator package recur struct type forall exists as".split(" "),
-];
+const keywords: readonly string[] = [...reservedWords, ...contextualWords].sort();
 
 /**
  * Returns the names that begin with what is written before the offset, nearest first: local names, what the

@@ -1,6 +1,6 @@
-import { localsOf } from "../check/pattern-locals.ts";
-import type { CorePattern, Expr, Guard, Local, LocalId } from "../tree/core.ts";
+import type { CorePattern, Expr, Local, LocalId } from "../tree/core.ts";
 import { expressionsIn } from "../tree/expr-children.ts";
+import { innerPatterns, localsOf, patternsOf } from "../tree/pattern-children.ts";
 import type { Region } from "../tree/source.ts";
 import { constructorAt, type Focus, nameWithin, writtenName } from "./definitions.ts";
 import type { Occurrence } from "./occurrence.ts";
@@ -33,7 +33,7 @@ function* inDefinition(focus: Focus, definition: Expr): Iterable<Occurrence> {
     }
     yield* inExpression(focus, expr, locals);
     if (expr.tag !== "match" || expr.origin === "update") continue;
-    for (const pattern of patternsOf(expr)) yield* inPattern(focus, pattern);
+    for (const pattern of expr.branches.flatMap(patternsOf)) yield* inPattern(focus, pattern);
   }
 }
 
@@ -69,17 +69,7 @@ function* inExpression(
 function bindersOf(expr: Expr): readonly Local[] {
   if (expr.tag === "lambda") return expr.params.map(({ local }) => local);
   if (expr.tag === "block") return expr.bindings.map(({ local }) => local);
-  return expr.tag === "match" ? patternsOf(expr).flatMap(localsOf) : [];
-}
-
-function patternsOf({
-  branches,
-}: Extract<Expr, { readonly tag: "match" }>): readonly CorePattern[] {
-  return branches.flatMap(({ pattern, guard }) => [pattern, ...guardPatterns(guard)]);
-}
-
-function guardPatterns(guard: Guard | undefined): readonly CorePattern[] {
-  return guard?.tag === "matches" ? [guard.pattern, ...guardPatterns(guard.guard)] : [];
+  return expr.tag === "match" ? expr.branches.flatMap(patternsOf).flatMap(localsOf) : [];
 }
 
 function* inPattern(focus: Focus, pattern: CorePattern): Iterable<Occurrence> {
@@ -93,20 +83,4 @@ function* inPattern(focus: Focus, pattern: CorePattern): Iterable<Occurrence> {
     yield nameless("pattern", region, type);
   }
   for (const inner of innerPatterns(pattern)) yield* inPattern(focus, inner);
-}
-
-function innerPatterns(pattern: CorePattern): readonly CorePattern[] {
-  switch (pattern.tag) {
-    case "constructor":
-      return pattern.args;
-    case "list":
-      return pattern.items.flatMap((it) => (it.tag === "item" ? [it.pattern] : []));
-    case "as":
-    case "annotated":
-      return [pattern.pattern];
-    case "union":
-      return pattern.alternatives;
-    default:
-      return [];
-  }
 }

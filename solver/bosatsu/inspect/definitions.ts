@@ -1,16 +1,11 @@
 import type { TypedFile } from "../compile.ts";
 import type { CheckedPackage, KindedType } from "../tree/checked.ts";
-import type {
-  ConstructorDeclaration,
-  ConstructorRef,
-  GlobalRef,
-  TopLevel,
-  TypeDeclaration,
-} from "../tree/core.ts";
+import type { ConstructorDeclaration, ConstructorRef, GlobalRef, TopLevel } from "../tree/core.ts";
+import { variantsOf } from "../tree/core.ts";
 import type { Place, Region } from "../tree/source.ts";
-import type { BoundVariable, Type } from "../tree/type.ts";
-import { applyType, constant, functionType, predef } from "../tree/type.ts";
+import { predef } from "../tree/type.ts";
 import type { Alias } from "./fold-aliases.ts";
+import { aliasOf } from "./fold-aliases.ts";
 
 // Finds the declarations behind the names in a file, for hover and go-to-definition.
 
@@ -36,10 +31,6 @@ export function constructorAt(focus: Focus, ref: ConstructorRef): DeclaredConstr
   return undefined;
 }
 
-function variantsOf({ body }: TypeDeclaration): readonly ConstructorDeclaration[] {
-  return body.tag === "data" ? body.constructors : [];
-}
-
 /** Looks up a constructor in the file, then in its imports, then in Predef. */
 export function constructorNamed(focus: Focus, name: string): DeclaredConstructor | undefined {
   const { resolved } = focus.file.checked;
@@ -47,21 +38,6 @@ export function constructorNamed(focus: Focus, name: string): DeclaredConstructo
   if (own !== undefined) return own;
   const imported = resolved.imports.find((it) => it.upper && it.local === name);
   return constructorAt(focus, imported ?? { package: predef, name });
-}
-
-/** As a function of its fields, or as a value when there is none. */
-export function constructorType({ kinded, variant }: DeclaredConstructor): Type {
-  const { declaration, params } = kinded;
-  const variables = params.map(({ name }): Type => ({ tag: "variable", name }));
-  const result = applyType(constant(declaration.name, declaration.package), ...variables);
-  const fields = variant.fields.map(({ type }) => type);
-  const value = fields.length === 0 ? result : functionType(fields, result);
-  const hidden = kinded.existentials.get(variant.name) ?? [];
-  return quantified([...params.map(({ name, kind }) => ({ name, kind })), ...hidden], value);
-}
-
-function quantified(vars: readonly BoundVariable[], body: Type): Type {
-  return vars.length === 0 ? body : { tag: "forall", vars, body };
 }
 
 /** Returns a top-level value by its unique name. */
@@ -98,17 +74,10 @@ export function placeIn(
 /** Returns the aliases that the file declares or imports. */
 export function aliasesOf(focus: Focus): readonly Alias[] {
   const { resolved } = focus.file.checked;
-  const own = resolved.types.map((declaration) => ({ declaration, name: declaration.name }));
+
   const imported = resolved.imports.flatMap(({ package: owner, name, local }) => {
     const declaration = focus.packages.get(owner)?.types.get(name)?.declaration;
-    return declaration === undefined ? [] : [{ declaration, name: local }];
+    return declaration === undefined ? [] : aliasOf(declaration, local);
   });
-  return [...own, ...imported].flatMap(({ declaration, name }) =>
-    declaration.body.tag === "alias" ? [aliasOf(declaration, name, declaration.body.type)] : [],
-  );
-}
-
-function aliasOf(declaration: TypeDeclaration, name: string, type: Type): Alias {
-  const params = declaration.params.map((param) => param.name);
-  return { package: declaration.package, name, params, type };
+  return [...resolved.types.flatMap((type) => aliasOf(type, type.name)), ...imported];
 }

@@ -1,5 +1,9 @@
-import type { BoundVariable, Type } from "../tree/type.ts";
-import { applyType, constant, predef } from "../tree/type.ts";
+import { sameType } from "../check/types/same-type.ts";
+import { mapParts } from "../check/types/type-walk.ts";
+import type { TypeDeclaration } from "../tree/core.ts";
+import type { Type } from "../tree/type.ts";
+import { applyType, constant, predef, prune, type Quantified } from "../tree/type.ts";
+import { constantsIn, freeVariables } from "../tree/type-leaves.ts";
 
 /** A type alias under the name by which a file knows it. */
 export type Alias = {
@@ -27,38 +31,14 @@ function folded(type: Type, aliases: readonly Alias[]): Type {
     const head = constant(alias.name, alias.package);
     return applyType(head, ...args.map((argument) => folded(argument, aliases)));
   }
-  switch (type.tag) {
-    case "apply":
-      return {
-        tag: "apply",
-        fn: folded(type.fn, aliases),
-        argument: folded(type.argument, aliases),
-      };
-    case "forall":
-    case "exists":
-      return { ...type, body: folded(type.body, aliases) };
-    case "meta":
-      return type.meta.solution === undefined ? type : folded(type.meta.solution, aliases);
-    case "constant":
-    case "variable":
-    case "skolem":
-      return type;
-  }
+  return mapParts(prune(type), (part) => folded(part, aliases));
 }
 
 /** Tells whether a type stands in it that is neither a function nor a tuple. */
 function namesType(type: Type): boolean {
-  switch (type.tag) {
-    case "constant":
-      return type.package !== predef || !/^(?:Fn|Tuple)\d+$|^Unit$/.test(type.name);
-    case "apply":
-      return namesType(type.fn) || namesType(type.argument);
-    case "forall":
-    case "exists":
-      return namesType(type.body);
-    default:
-      return false;
-  }
+  return constantsIn(type).some(
+    (it) => it.package !== predef || !/^(?:Fn|Tuple)\d+$|^Unit$/.test(it.name),
+  );
 }
 
 function sizeOf(type: Type): number {
@@ -86,14 +66,11 @@ type Matching = {
 };
 
 function fits(matching: Matching, meaning: Type, given: Type): boolean {
-  const type = given.tag === "meta" ? (given.meta.solution ?? given) : given;
+  const type = prune(given);
   switch (meaning.tag) {
     case "variable":
       return fitsVariable(matching, meaning.name, type);
-    case "constant":
-      return (
-        type.tag === "constant" && type.name === meaning.name && type.package === meaning.package
-      );
+
     case "apply":
       return (
         type.tag === "apply" &&
@@ -103,10 +80,8 @@ function fits(matching: Matching, meaning: Type, given: Type): boolean {
     case "forall":
     case "exists":
       return fitsQuantified(matching, meaning, type);
-    case "skolem":
-      return type.tag === "skolem" && type.id === meaning.id;
-    case "meta":
-      return type.tag === "meta" && type.meta === meaning.meta;
+    default:
+      return sameType(meaning, type);
   }
 }
 
@@ -114,14 +89,12 @@ function fitsVariable({ params, found, bound }: Matching, name: string, type: Ty
   const other = bound.get(name);
   if (other !== undefined) return type.tag === "variable" && type.name === other;
   if (!params.has(name)) return false;
-  const inner = new Set(bound.values());
-  if (mentions(type, inner)) return false;
+  const free = freeVariables(type);
+  if ([...bound.values()].some((inner) => free.has(inner))) return false;
   const known = found.get(name);
   if (known === undefined) found.set(name, type);
   return known === undefined || sameType(known, type);
 }
-
-type Quantified = Extract<Type, { readonly vars: readonly BoundVariable[] }>;
 
 function fitsQuantified(matching: Matching, meaning: Quantified, type: Type): boolean {
   if (type.tag !== meaning.tag || type.vars.length !== meaning.vars.length) return false;
@@ -132,36 +105,11 @@ function fitsQuantified(matching: Matching, meaning: Quantified, type: Type): bo
   return fits({ ...matching, bound }, meaning.body, type.body);
 }
 
-function mentions(type: Type, names: ReadonlySet<string>): boolean {
-  switch (type.tag) {
-    case "variable":
-      return names.has(type.name);
-    case "apply":
-      return mentions(type.fn, names) || mentions(type.argument, names);
-    case "forall":
-    case "exists":
-      return mentions(type.body, names);
-    default:
-      return false;
-  }
-}
-
-/** Equal without renaming: both are parts of one type. */
-function sameType(one: Type, other: Type): boolean {
-  return fits({ params: new Set(), found: new Map(), bound: selfBound(one) }, one, other);
-}
-
-/** Free variables have to be themselves. */
-function selfBound(type: Type): ReadonlyMap<string, string> {
-  switch (type.tag) {
-    case "variable":
-      return new Map([[type.name, type.name]]);
-    case "apply":
-      return new Map([...selfBound(type.fn), ...selfBound(type.argument)]);
-    case "forall":
-    case "exists":
-      return selfBound(type.body);
-    default:
-      return new Map();
-  }
+/** Returns a declaration as an alias under the given name, or nothing if it declares no alias. */
+export function aliasOf(
+  { package: owner, params, body }: TypeDeclaration,
+  name: string,
+): readonly Alias[] {
+  if (body.tag !== "alias") return [];
+  return [{ package: owner, name, params: params.map((it) => it.name), type: body.type }];
 }

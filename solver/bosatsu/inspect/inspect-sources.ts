@@ -14,9 +14,12 @@ export function inspectSources(
 let last: { readonly sources: readonly Source[]; readonly compilation: Compilation } | undefined;
 
 /** Compiles the sources, and caches the last compilation, since an editor asks many times. */
-function compiled(sources: readonly Source[]): Compilation {
+export function compiled(sources: readonly Source[]): Compilation {
   if (last === undefined || !sameTexts(last.sources, sources)) {
-    last = { sources, compilation: compile(sources) };
+    last = {
+      sources: sources.map((source) => ({ ...source })),
+      compilation: compile(sources, { lints: "warn" }),
+    };
   }
   return last.compilation;
 }

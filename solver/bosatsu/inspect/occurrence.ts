@@ -1,8 +1,9 @@
+import { signatureOf } from "../check/types/constructors.ts";
 import type { FieldDeclaration, Local } from "../tree/core.ts";
 import type { Place, Region } from "../tree/source.ts";
 import type { Type } from "../tree/type.ts";
 import type { DeclaredConstructor, Focus } from "./definitions.ts";
-import { constructorType, placeIn, topLevelAt, writtenName } from "./definitions.ts";
+import { placeIn, topLevelAt, writtenName } from "./definitions.ts";
 
 /** `expression` and `pattern` have no name: a literal, a list or `_`. */
 export type OccurrenceKind =
@@ -72,7 +73,7 @@ export function constructorUse(
     kind: "constructor",
     name,
     region,
-    type: constructorType(declared),
+    type: signatureOf(declared.kinded, declared.variant).type,
     here,
     definition: () => placeIn(focus, owner, declared.variant),
   };

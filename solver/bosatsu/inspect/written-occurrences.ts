@@ -1,12 +1,14 @@
 import type { CorePattern, Expr } from "../tree/core.ts";
+import { variantsOf } from "../tree/core.ts";
 import { expressionsIn } from "../tree/expr-children.ts";
 import type { Region } from "../tree/source.ts";
+import type { Expression, Pattern } from "../tree/syntax.ts";
+import { partsOf } from "../tree/syntax-parts.ts";
 import type { Type } from "../tree/type.ts";
 import type { Focus } from "./definitions.ts";
 import { constructorAt, constructorNamed, nameWithin } from "./definitions.ts";
 import type { Occurrence } from "./occurrence.ts";
 import { constructorUse, fieldUse, globalUse } from "./occurrence.ts";
-import { type WrittenName, writtenNames } from "./written-names.ts";
 
 /**
  * Yields the occurrences that the core tree cannot locate: the header, declarations, fields, and
@@ -17,7 +19,10 @@ export function* writtenOccurrences(focus: Focus): Iterable<Occurrence> {
   yield* exported(focus);
   yield* declared(focus);
   const typeAt = typesByRegion(focus);
-  for (const name of writtenNames(focus.file.syntax)) yield* takenAway(focus, name, typeAt);
+  for (const { tag, node } of partsOf(focus.file.syntax.statements)) {
+    if (tag === "pattern" && node.tag === "constructor") yield* constructed(focus, node, typeAt);
+    if (tag === "expression" && node.tag === "record") yield* constructed(focus, node, typeAt);
+  }
 }
 
 function* imported(focus: Focus): Iterable<Occurrence> {
@@ -47,8 +52,7 @@ function* exported(focus: Focus): Iterable<Occurrence> {
 function* declared(focus: Focus): Iterable<Occurrence> {
   const { checked } = focus.file;
   for (const kinded of checked.types.values()) {
-    const { body } = kinded.declaration;
-    for (const variant of body.tag === "data" ? body.constructors : []) {
+    for (const variant of variantsOf(kinded.declaration)) {
       const region = nameWithin(focus.text, variant.region, variant.name);
       yield constructorUse(focus, { kinded, variant }, { region });
       for (const field of variant.fields) {
@@ -61,19 +65,24 @@ function* declared(focus: Focus): Iterable<Occurrence> {
 
 type TypeAt = (region: Region) => Type | undefined;
 
-function* takenAway(focus: Focus, written: WrittenName, typeAt: TypeAt): Iterable<Occurrence> {
-  if (written.tag === "constructor") {
-    const { name, pattern } = written;
-    const found = constructorNamed(focus, name.text);
-    if (found === undefined) return;
-    yield constructorUse(focus, found, { region: name.region, here: typeAt(pattern) });
-    return;
+type Constructed =
+  | Extract<Pattern, { readonly tag: "constructor" }>
+  | Extract<Expression, { readonly tag: "record" }>;
+
+/** Yields the field names of a record or a constructor pattern, and the pattern's constructor. */
+function* constructed(focus: Focus, node: Constructed, typeAt: TypeAt): Iterable<Occurrence> {
+  const { text, region } = node.constructor;
+  const found = constructorNamed(focus, text);
+  if (found === undefined) return;
+  if (node.tag === "constructor")
+    yield constructorUse(focus, found, { region, here: typeAt(node.region) });
+  const args = node.tag === "record" ? node : node.args;
+  for (const given of "fields" in args ? args.fields : []) {
+    const field = found.variant.fields.find(({ name }) => name === given.name.text);
+    const here = typeAt(("value" in given ? given.value : given.pattern).region);
+    if (field !== undefined)
+      yield fieldUse(focus, found, field, { region: given.name.region, here });
   }
-  const { owner, name, part } = written;
-  const found = constructorNamed(focus, owner);
-  const field = found?.variant.fields.find((it) => it.name === name.text);
-  if (found === undefined || field === undefined) return;
-  yield fieldUse(focus, found, field, { region: name.region, here: typeAt(part) });
 }
 
 /** Returns a lookup of the type of the outermost expression or pattern with a given region. */

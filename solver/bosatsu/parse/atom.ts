@@ -13,11 +13,11 @@ import {
   skipBlank,
   startsWith,
 } from "./cursor.ts";
+import { plainString, readLiteral } from "./literal.ts";
 import { lambdaAhead } from "./look-ahead.ts";
 import { isKeywordAt, lowerAt, takeUpperName, takeValueName } from "./name.ts";
-import { numberAt } from "./number.ts";
 import { standsAlone } from "./operator.ts";
-import { readCharLiteral, readString } from "./string.ts";
+import { readString } from "./string.ts";
 
 /** Parses a literal, a name, a lambda, or an expression that begins with a keyword or a bracket. */
 export function readAtom(cursor: Cursor, mode: Mode): Expression {
@@ -37,34 +37,16 @@ export function readAtom(cursor: Cursor, mode: Mode): Expression {
   }
 }
 
-function readLiteral(cursor: Cursor): Expression | undefined {
-  const start = cursor.at;
-  if (startsWith(cursor, ".'") || startsWith(cursor, '."')) {
-    const value = readCharLiteral(cursor);
-    return { tag: "literal", literal: { tag: "char", value }, region: regionFrom(cursor, start) };
-  }
-  const number = numberAt(cursor.text, start);
-  if (number === undefined) return undefined;
-  cursor.at = number.end;
-  return { tag: "literal", literal: number.literal, region: regionFrom(cursor, start) };
-}
-
 function readStringExpression(cursor: Cursor, mode: Mode): Expression {
   const start = cursor.at;
-  const pieces = readString(cursor, (tag): InterpolationPart => {
+  const parts = readString(cursor, (tag): InterpolationPart => {
     skipBlank(cursor);
     const value = cursor.rules.expression(cursor, plainMode(mode.indent));
     skipBlank(cursor);
     return { tag, value };
   });
   const region = regionFrom(cursor, start);
-  const parts = pieces.map((piece) => (piece.tag === "text" ? piece : piece.hole));
-  const [first] = parts;
-  if (first === undefined) return { tag: "literal", literal: { tag: "string", value: "" }, region };
-  if (first.tag === "text" && parts.length === 1) {
-    return { tag: "literal", literal: { tag: "string", value: first.text }, region };
-  }
-  return { tag: "interpolation", parts, region };
+  return plainString(parts, region) ?? { tag: "interpolation", parts, region };
 }
 
 function readWord(cursor: Cursor, mode: Mode): Expression {

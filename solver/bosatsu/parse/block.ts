@@ -1,5 +1,6 @@
 import type { BlockStatement, Def, Expression, Pattern } from "../tree/syntax.ts";
 import {
+  afterSpaces,
   atKeyword,
   type Cursor,
   expect,
@@ -11,7 +12,7 @@ import {
   skipBlank,
   skipSpaces,
   startsWith,
-  take,
+  takeSeparator,
   takeWord,
 } from "./cursor.ts";
 import { type Brackets, readItems } from "./items.ts";
@@ -139,12 +140,7 @@ function readGroups(cursor: Cursor): readonly (readonly Pattern[])[] {
 }
 
 function readResult(cursor: Cursor) {
-  const end = cursor.at;
-  skipSpaces(cursor);
-  if (take(cursor, "->")) {
-    skipBlank(cursor);
-    return readType(cursor);
-  }
-  cursor.at = end;
-  return undefined;
+  if (!takeSeparator(cursor, "->", afterSpaces)) return undefined;
+  skipBlank(cursor);
+  return readType(cursor);
 }

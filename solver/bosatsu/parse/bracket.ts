@@ -181,28 +181,17 @@ export function readRecord(cursor: Cursor, mode: Mode, name: Name): Expression {
     cursor.at = afterSpaces(cursor.text, cursor.at) + 1;
     skipBlank(cursor);
     const fields: { name: Name; value: Expression }[] = [];
+    let base: Expression | undefined;
     while (!take(cursor, "}")) {
       refuseDots(cursor);
       if (take(cursor, "..")) {
-        const base = readBase(cursor, mode);
-        return {
-          tag: "record",
-          constructor: name,
-          fields,
-          base,
-          region: regionFrom(cursor, start),
-        };
+        base = readBase(cursor, mode);
+        break;
       }
       fields.push(readField(cursor, mode));
       readComma(cursor, "}");
     }
-    return {
-      tag: "record",
-      constructor: name,
-      fields,
-      base: undefined,
-      region: regionFrom(cursor, start),
-    };
+    return { tag: "record", constructor: name, fields, base, region: regionFrom(cursor, start) };
   });
 }
 

@@ -188,6 +188,14 @@ export function take(cursor: Cursor, token: string): boolean {
   return true;
 }
 
+/** Moves over a token and the white space around it, or stays in place if the token is not next. */
+export function takeSeparator(cursor: Cursor, token: string, after = afterBlank): boolean {
+  const at = after(cursor.text, cursor.at);
+  if (!cursor.text.startsWith(token, at)) return false;
+  cursor.at = after(cursor.text, at + token.length);
+  return true;
+}
+
 export function expect(cursor: Cursor, token: string, hint?: string): void {
   if (!take(cursor, token)) fail(cursor, `\`${token}\``, { hint });
 }

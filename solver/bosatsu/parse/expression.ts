@@ -25,7 +25,7 @@ import type { Keyword } from "./keyword.ts";
 import { isKeywordAt, takeValueName } from "./name.ts";
 import { operatorAt, reduceChain } from "./operator.ts";
 import { readMatchPattern } from "./pattern.ts";
-import { readType } from "./type-ref.ts";
+import { readAnnotation } from "./type-ref.ts";
 
 /** Parses an expression without the bindings of a block: what may stand on the right of `=`. */
 export function readExpression(cursor: Cursor, mode: Mode): Expression {
@@ -84,9 +84,7 @@ function failWithoutElse(cursor: Cursor): never {
 
 /** Tells whether spaces, the word and spaces stand here. Does not move. */
 function spacesThenKeyword(cursor: Cursor, word: Keyword): boolean {
-  const at = afterSpaces(cursor.text, cursor.at);
-  if (at === cursor.at || !cursor.text.startsWith(word, at)) return false;
-  return isSpace(cursor.text[at + word.length]);
+  return isSpace(cursor.text[cursor.at]) && spacesMayPrecede(cursor, word);
 }
 
 /** An operand with the place it takes, its own parentheses included. */
@@ -171,12 +169,8 @@ function readMatchesGuard(cursor: Cursor, mode: Mode): Expression | undefined {
 function readAnnotated(cursor: Cursor, mode: Mode): Expression {
   const start = cursor.at;
   const value = readApplied(cursor, mode);
-  if (!mode.annotation) return value;
-  const colon = afterSpaces(cursor.text, cursor.at);
-  if (cursor.text[colon] !== ":") return value;
-  cursor.at = colon + 1;
-  skipSpaces(cursor);
-  const type = readType(cursor);
+  const type = mode.annotation ? readAnnotation(cursor) : undefined;
+  if (type === undefined) return value;
   return { tag: "annotated", value, type, region: regionFrom(cursor, start) };
 }
 

@@ -1,4 +1,10 @@
-import type { ListPatternItem, Name, Pattern, StringPatternPart } from "../tree/syntax.ts";
+import type {
+  ListPatternItem,
+  Name,
+  Pattern,
+  PatternArguments,
+  StringPatternPart,
+} from "../tree/syntax.ts";
 import {
   afterBlank,
   afterSpaces,
@@ -12,12 +18,13 @@ import {
   skipSpaces,
   startsWith,
   take,
+  takeSeparator,
 } from "./cursor.ts";
 import { type Brackets, readComma, readItems } from "./items.ts";
+import { plainString, readLiteral } from "./literal.ts";
 import { isUnionBar } from "./look-ahead.ts";
 import { expectUpperName, expectValueName, takeValueName, upperAt } from "./name.ts";
-import { numberAt } from "./number.ts";
-import { readCharLiteral, readString } from "./string.ts";
+import { readString } from "./string.ts";
 import { readAnnotation } from "./type-ref.ts";
 
 const parens: Brackets = { open: "(", close: ")", construct: "the pattern in parentheses" };
@@ -80,19 +87,9 @@ function readPrimary(cursor: Cursor): Pattern {
     case '"':
       return readStringPattern(cursor);
     default:
-      break;
+      if (upperAt(cursor.text, start) !== undefined) return readConstructor(cursor);
+      return readLiteral(cursor) ?? readWildcardOrName(cursor);
   }
-  if (startsWith(cursor, ".'") || startsWith(cursor, '."')) {
-    const value = readCharLiteral(cursor);
-    return { tag: "literal", literal: { tag: "char", value }, region: regionFrom(cursor, start) };
-  }
-  const number = numberAt(cursor.text, start);
-  if (number !== undefined) {
-    cursor.at = number.end;
-    return { tag: "literal", literal: number.literal, region: regionFrom(cursor, start) };
-  }
-  if (upperAt(cursor.text, start) !== undefined) return readConstructor(cursor);
-  return readWildcardOrName(cursor);
 }
 
 function readWildcardOrName(cursor: Cursor): Pattern {
@@ -137,71 +134,40 @@ function readGlobName(cursor: Cursor): Name | undefined {
 
 function readStringPattern(cursor: Cursor): Pattern {
   const start = cursor.at;
-  const pieces = readString(cursor, (kind): StringPatternPart => {
+  const parts = readString(cursor, (kind): StringPatternPart => {
     const holeStart = cursor.at - (kind === "string" ? 2 : 3);
     const name = readGlobName(cursor);
     const tag = kind === "string" ? "glob" : "char";
     return { tag, name, region: { start: holeStart, end: cursor.at + 1 } };
   });
   const region = regionFrom(cursor, start);
-  const parts = pieces.map((piece) => (piece.tag === "text" ? piece : piece.hole));
-  const [first] = parts;
-  if (first === undefined) return { tag: "literal", literal: { tag: "string", value: "" }, region };
-  if (first.tag === "text" && parts.length === 1) {
-    return { tag: "literal", literal: { tag: "string", value: first.text }, region };
-  }
-  return { tag: "string", parts, region };
+  return plainString(parts, region) ?? { tag: "string", parts, region };
 }
 
 function readConstructor(cursor: Cursor): Pattern {
   const start = cursor.at;
   const name = expectUpperName(cursor, "a constructor");
-  const end = cursor.at;
-  if (startsWith(cursor, "(")) return readPositional(cursor, name);
+  const args = readArguments(cursor, name.text);
+  return { tag: "constructor", constructor: name, args, region: regionFrom(cursor, start) };
+}
+
+function readArguments(cursor: Cursor, name: string): PatternArguments {
+  if (startsWith(cursor, "(")) {
+    const brackets: Brackets = { open: "(", close: ")", construct: `the arguments of \`${name}\`` };
+    return { style: "positional", ...readPartial(cursor, brackets, readBindPattern) };
+  }
+  if (cursor.text[afterSpaces(cursor.text, cursor.at)] !== "{") {
+    return { style: "positional", items: [], rest: false };
+  }
   skipSpaces(cursor);
-  if (startsWith(cursor, "{")) return readRecord(cursor, name);
-  cursor.at = end;
-  return {
-    tag: "constructor",
-    constructor: name,
-    args: { style: "positional", items: [], rest: false },
-    region: regionFrom(cursor, start),
-  };
-}
-
-function readPositional(cursor: Cursor, name: Name): Pattern {
-  const construct = `the arguments of \`${name.text}\``;
-  const brackets: Brackets = { open: "(", close: ")", construct };
-  const { items, rest } = readPartial(cursor, brackets, readBindPattern);
-  return {
-    tag: "constructor",
-    constructor: name,
-    args: { style: "positional", items, rest },
-    region: regionFrom(cursor, name.region.start),
-  };
-}
-
-function readRecord(cursor: Cursor, name: Name): Pattern {
-  const construct = `the fields of \`${name.text}\``;
-  const brackets: Brackets = { open: "{", close: "}", construct };
+  const brackets: Brackets = { open: "{", close: "}", construct: `the fields of \`${name}\`` };
   const { items, rest } = readPartial(cursor, brackets, readFieldPattern);
-  return {
-    tag: "constructor",
-    constructor: name,
-    args: { style: "record", fields: items, rest },
-    region: regionFrom(cursor, name.region.start),
-  };
+  return { style: "record", fields: items, rest };
 }
 
 function readFieldPattern(cursor: Cursor): { readonly name: Name; readonly pattern: Pattern } {
   const name = expectValueName(cursor, "the name of a field");
-  const end = cursor.at;
-  skipBlank(cursor);
-  if (take(cursor, ":")) {
-    skipBlank(cursor);
-    return { name, pattern: readBindPattern(cursor) };
-  }
-  cursor.at = end;
+  if (takeSeparator(cursor, ":")) return { name, pattern: readBindPattern(cursor) };
   return { name, pattern: { tag: "name", name: name.text, region: name.region } };
 }
 

@@ -11,7 +11,6 @@ import type {
   Expression,
   Field,
   ImportItem,
-  KindRef,
   ListItem,
   ListPatternItem,
   Literal,
@@ -22,8 +21,8 @@ import type {
   Statement,
   TypeParameter,
   TypeRef,
-  VarianceRef,
 } from "../tree/syntax.ts";
+import type { Kind, Variance } from "../tree/type.ts";
 
 /** A number from 0 up to, and without, the count. */
 type Choose = (count: number) => number;
@@ -174,12 +173,12 @@ function float(choose: Choose): number {
 
 // Types
 
-function kind(choose: Choose): KindRef {
+function kind(choose: Choose): Kind {
   if (choose(2) === 0) return { tag: "star" };
   return { tag: "arrow", variance: variance(choose), argument: kind(choose), result: kind(choose) };
 }
 
-function variance(choose: Choose): VarianceRef {
+function variance(choose: Choose): Variance {
   return oneOf(choose, "invariant", "co", "contra", "phantom");
 }
 

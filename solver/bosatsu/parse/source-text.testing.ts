@@ -10,7 +10,6 @@ import type {
   Expression,
   Field,
   ImportItem,
-  KindRef,
   ListPatternItem,
   Literal,
   Name,
@@ -19,9 +18,9 @@ import type {
   Statement,
   TypeParameter,
   TypeRef,
-  VarianceRef,
   Variant,
 } from "../tree/syntax.ts";
+import type { Kind, Variance } from "../tree/type.ts";
 import { operatorAt } from "./operator.ts";
 
 export function packageSource(syntax: PackageSyntax): string {
@@ -92,16 +91,16 @@ function parameter({ name, variance, kind: written }: TypeParameter): string {
   return `${name.text}: ${own === "" ? kind(written) : own + kindAtom(written)}`;
 }
 
-function sign(variance: VarianceRef): string {
+function sign(variance: Variance): string {
   return { co: "+", contra: "-", phantom: "👻", invariant: "" }[variance];
 }
 
-function kind(it: KindRef): string {
+function kind(it: Kind): string {
   if (it.tag === "star") return "*";
   return `${sign(it.variance)}${kindAtom(it.argument)} -> ${kind(it.result)}`;
 }
 
-function kindAtom(it: KindRef): string {
+function kindAtom(it: Kind): string {
   return it.tag === "star" ? "*" : `(${kind(it)})`;
 }
 

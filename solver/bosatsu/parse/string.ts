@@ -1,9 +1,7 @@
 import { type Cursor, expect, fail, inside, take } from "./cursor.ts";
 
 /** A stretch of text, or what stands in `${...}` ("string") or `$.{...}` ("char"). Text is never empty. */
-type StringPiece<Hole> =
-  | { readonly tag: "text"; readonly text: string }
-  | { readonly tag: "hole"; readonly hole: Hole };
+type StringPiece<Hole> = { readonly tag: "text"; readonly text: string } | Hole;
 
 /** Reads a string with its holes; the cursor is at the quote. Line ends may stand in it as they are. */
 export function readString<Hole>(
@@ -45,7 +43,7 @@ function readPieces<Hole>(
       text += readCharacter(cursor);
     } else {
       endText();
-      pieces.push({ tag: "hole", hole: readClosedHole(cursor, hole, readHole) });
+      pieces.push(readClosedHole(cursor, hole, readHole));
     }
   }
 }

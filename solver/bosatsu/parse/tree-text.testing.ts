@@ -6,7 +6,6 @@ import type {
   Expression,
   Field,
   InterpolationPart,
-  KindRef,
   ListPatternItem,
   Literal,
   PackageSyntax,
@@ -18,6 +17,7 @@ import type {
   TypeRef,
   Variant,
 } from "../tree/syntax.ts";
+import type { Kind } from "../tree/type.ts";
 
 export function packageText(syntax: PackageSyntax): string {
   const lines = [`package ${syntax.name.text}`];
@@ -78,7 +78,7 @@ function parameterText({ name, variance, kind }: TypeParameter): string {
   return [...parts, ...(kind === undefined ? [] : [kindText(kind)])].join(":");
 }
 
-function kindText(kind: KindRef): string {
+function kindText(kind: Kind): string {
   if (kind.tag === "star") return "*";
   return `(${kind.variance} ${kindText(kind.argument)} -> ${kindText(kind.result)})`;
 }

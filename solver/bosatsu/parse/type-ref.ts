@@ -1,6 +1,9 @@
-import type { KindRef, TypeParameter, TypeRef, VarianceRef } from "../tree/syntax.ts";
+import type { TypeParameter, TypeRef } from "../tree/syntax.ts";
+import type { Kind, Variance } from "../tree/type.ts";
 import {
   afterBlank,
+  afterSpaces,
+  atKeyword,
   type Cursor,
   expect,
   fail,
@@ -11,6 +14,7 @@ import {
   startsWith,
   take,
   takeKeyword,
+  takeSeparator,
 } from "./cursor.ts";
 import { type Brackets, readItems } from "./items.ts";
 import { expectLowerName, lowerAt, upperAt } from "./name.ts";
@@ -85,11 +89,8 @@ function readTypeStep(cursor: Cursor): TypeStep {
 
 function readQuantified(cursor: Cursor): TypeRef | undefined {
   const start = cursor.at;
-  let tag: "forall" | "exists";
-  if (takeKeyword(cursor, "forall")) tag = "forall";
-  else if (takeKeyword(cursor, "exists")) tag = "exists";
-  else return undefined;
-  cursor.at = start;
+  const tag = (["forall", "exists"] as const).find((word) => atKeyword(cursor, word));
+  if (tag === undefined) return undefined;
   return inside(cursor, `the \`${tag}\` type`, () => {
     takeKeyword(cursor, tag);
     const vars: TypeParameter[] = [];
@@ -152,13 +153,7 @@ function readParameters(
 
 function readTypeParameter(cursor: Cursor, readKind: (cursor: Cursor) => OwnKind): TypeParameter {
   const name = expectLowerName(cursor, "a type variable");
-  const end = cursor.at;
-  skipBlank(cursor);
-  if (take(cursor, ":")) {
-    skipBlank(cursor);
-    return { name, ...readKind(cursor) };
-  }
-  cursor.at = end;
+  if (takeSeparator(cursor, ":")) return { name, ...readKind(cursor) };
   return { name, variance: undefined, kind: undefined };
 }
 
@@ -179,7 +174,7 @@ function readParameterKind(cursor: Cursor): OwnKind {
     : { variance: "invariant", kind: arrow };
 }
 
-function readKind(cursor: Cursor): KindRef {
+function readKind(cursor: Cursor): Kind {
   return inside(cursor, "the kind", () => {
     const sign = takeVariance(cursor);
     const kind = readKindAtom(cursor);
@@ -193,7 +188,7 @@ function readKind(cursor: Cursor): KindRef {
   });
 }
 
-function readKindAtom(cursor: Cursor): KindRef {
+function readKindAtom(cursor: Cursor): Kind {
   if (take(cursor, "*")) return { tag: "star" };
   if (!take(cursor, "(")) return fail(cursor, "a kind, such as `*` or `* -> *`");
   skipBlank(cursor);
@@ -203,22 +198,12 @@ function readKindAtom(cursor: Cursor): KindRef {
   return kind;
 }
 
-function readKindArrow(
-  cursor: Cursor,
-  variance: VarianceRef,
-  argument: KindRef,
-): KindRef | undefined {
-  const end = cursor.at;
-  skipBlank(cursor);
-  if (!take(cursor, "->")) {
-    cursor.at = end;
-    return undefined;
-  }
-  skipBlank(cursor);
+function readKindArrow(cursor: Cursor, variance: Variance, argument: Kind): Kind | undefined {
+  if (!takeSeparator(cursor, "->")) return undefined;
   return { tag: "arrow", variance, argument, result: readKind(cursor) };
 }
 
-function takeVariance(cursor: Cursor): VarianceRef | undefined {
+function takeVariance(cursor: Cursor): Variance | undefined {
   if (take(cursor, "+")) return "co";
   if (take(cursor, "-")) return "contra";
   return take(cursor, "\u{1F47B}") ? "phantom" : undefined;
@@ -226,12 +211,5 @@ function takeVariance(cursor: Cursor): VarianceRef | undefined {
 
 /** Parses `: Type` after spaces, if a colon stands there. */
 export function readAnnotation(cursor: Cursor): TypeRef | undefined {
-  const end = cursor.at;
-  skipSpaces(cursor);
-  if (take(cursor, ":")) {
-    skipSpaces(cursor);
-    return readType(cursor);
-  }
-  cursor.at = end;
-  return undefined;
+  return takeSeparator(cursor, ":", afterSpaces) ? readType(cursor) : undefined;
 }

@@ -1,6 +1,6 @@
 import { commentAbove } from "../inspect/comment-above.ts";
 import { nameWithin } from "../inspect/definitions.ts";
-import { foldAliases } from "../inspect/fold-aliases.ts";
+import { aliasOf, foldAliases } from "../inspect/fold-aliases.ts";
 import { typeText } from "../report/type-text.ts";
 import type { CheckedPackage } from "../tree/checked.ts";
 import type { ConstructorDeclaration, TypeDeclaration } from "../tree/core.ts";
@@ -33,11 +33,7 @@ type DescribedValue = {
 /** Describes what a package exports, each with the comment above its definition. */
 export function referenceOf({ resolved, valueTypes }: CheckedPackage, text: string): Reference {
   const { exports, types, values } = resolved;
-  const aliases = types.flatMap(({ package: owner, name, params, body }) =>
-    body.tag === "alias"
-      ? [{ package: owner, name, params: params.map((it) => it.name), type: body.type }]
-      : [],
-  );
+  const aliases = types.flatMap((type) => aliasOf(type, type.name));
   const described = exports.flatMap((item) => {
     if (item.tag !== "value") return [];
     const value = values.find((it) => it.name === item.global);

@@ -1,6 +1,6 @@
 import type { Because } from "../tree/problem-type.ts";
 import type { Type } from "../tree/type.ts";
-import { asFunction, predef, unapply } from "../tree/type.ts";
+import { asFunction, isSameConstant, predef, unapply } from "../tree/type.ts";
 import { typeMeantBy } from "./other-languages.ts";
 
 /** Suggests a fix for a type mismatch. */
@@ -69,12 +69,7 @@ function looksAlike(one: Type, other: Type): boolean {
   const left = unapply(one).head;
   const right = unapply(other).head;
   if (left.tag === "skolem") return right.tag === "skolem" && left.id === right.id;
-  return (
-    left.tag === "constant" &&
-    right.tag === "constant" &&
-    left.name === right.name &&
-    left.package === right.package
-  );
+  return isSameConstant(left, right);
 }
 
 function callHint(actual: Type, expected: Type): string | undefined {

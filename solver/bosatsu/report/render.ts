@@ -1,11 +1,13 @@
 import type { Problem } from "../tree/problem.ts";
-import { isLint } from "../tree/problem.ts";
+import { isLint, type ProblemData } from "../tree/problem.ts";
 import { positionAt } from "../tree/source.ts";
-import { isParse, isResolve, isType } from "./phases.ts";
 import { snippet } from "./snippet.ts";
-import type { Words } from "./words.ts";
+import type { Messages, Words } from "./words.ts";
 import { checkWords } from "./words-check.ts";
+import { declarationWords } from "./words-declaration.ts";
+import { kindWords } from "./words-kind.ts";
 import { parseWords } from "./words-parse.ts";
+import { recursionWords } from "./words-recursion.ts";
 import { resolveWords } from "./words-resolve.ts";
 import { typeWords } from "./words-type.ts";
 
@@ -29,9 +31,21 @@ export function render(problem: Problem, text: string): string {
 }
 
 /** Returns what is wrong with a program, in sentences, without the place. */
-export function wordsOf(problem: Problem, text: string): Words {
-  if (isParse(problem)) return parseWords(problem);
-  if (isResolve(problem)) return resolveWords(problem, text);
-  if (isType(problem)) return typeWords(problem);
-  return checkWords(problem, text);
+export function wordsOf<Code extends Problem["code"]>(
+  problem: ProblemData & { readonly code: Code },
+  text: string,
+): Words {
+  const code: Code = problem.code;
+  return messages[code](problem, text);
 }
+
+/** The type checker ensures that every code has a message. */
+export const messages: Messages = {
+  ParseFailure: parseWords,
+  ...resolveWords,
+  ...declarationWords,
+  ...kindWords,
+  ...typeWords,
+  ...recursionWords,
+  ...checkWords,
+};

@@ -1,6 +1,7 @@
 import { availableName, plainName, tidyType } from "../tree/tidy-type.ts";
 import type { BoundVariable, Type } from "../tree/type.ts";
 import { asFunction, predef, unapply } from "../tree/type.ts";
+import { type Leaf, leavesOf } from "../tree/type-leaves.ts";
 import { kindText } from "./kind-text.ts";
 
 /** Formats a type as source text, with `_` for unknown parts. */
@@ -13,49 +14,12 @@ export function typeText(type: Type): string {
  * different ones have different names; a type's package is named where its name alone is not enough.
  */
 export function typeSpeller(types: readonly Type[]): (type: Type) => string {
-  const leaves: Leaf[] = [];
-  for (const type of types) noteLeaves(type, new Set(), leaves);
-  const names = namesFor(leaves);
+  const names = namesFor(types.flatMap(leavesOf));
   const taken = new Set(names.values());
   return (type) => spell(names, tidyType(type, taken));
 }
 
-/** What needs a name that is clear in the whole message. */
-type Leaf =
-  | { readonly tag: "constant"; readonly key: string; readonly name: string }
-  | { readonly tag: "variable"; readonly key: string; readonly name: string }
-  | { readonly tag: "unknown"; readonly key: string };
-
-function noteLeaves(type: Type, bound: ReadonlySet<string>, leaves: Leaf[]): void {
-  switch (type.tag) {
-    case "apply":
-      noteLeaves(type.fn, bound, leaves);
-      noteLeaves(type.argument, bound, leaves);
-      return;
-    case "forall":
-    case "exists":
-      noteLeaves(type.body, new Set([...bound, ...type.vars.map(({ name }) => name)]), leaves);
-      return;
-    case "meta":
-      if (type.meta.solution === undefined) leaves.push({ tag: "unknown", key: keyOf(type) });
-      else noteLeaves(type.meta.solution, bound, leaves);
-      return;
-    case "constant":
-      leaves.push({ tag: "constant", key: keyOf(type), name: type.name });
-      return;
-    case "skolem":
-      leaves.push({ tag: "variable", key: keyOf(type), name: type.name });
-      return;
-    case "variable":
-      if (bound.has(type.name)) return;
-      leaves.push({ tag: "variable", key: keyOf(type), name: plainName(type.name) });
-      return;
-  }
-}
-
-type Named = Extract<Type, { readonly tag: "constant" | "skolem" | "variable" | "meta" }>;
-
-function keyOf(type: Named): string {
+function keyOf(type: Leaf): string {
   switch (type.tag) {
     case "constant":
       return `${type.package}::${type.name}`;
@@ -69,20 +33,20 @@ function keyOf(type: Named): string {
 }
 
 function namesFor(leaves: readonly Leaf[]): ReadonlyMap<string, string> {
-  const distinct = [...new Map(leaves.map((leaf) => [leaf.key, leaf])).values()];
+  const distinct = [...new Map(leaves.map((leaf) => [keyOf(leaf), leaf])).values()];
   const names = new Map<string, string>();
   const taken = new Set<string>();
-  const unknown = distinct.filter(({ tag }) => tag === "unknown");
+  const unknown = distinct.filter(({ tag }) => tag === "meta");
   for (const leaf of distinct) {
     if (leaf.tag === "constant") {
       const twins = distinct.filter((it) => it.tag === "constant" && it.name === leaf.name);
-      names.set(leaf.key, twins.length > 1 ? leaf.key : leaf.name);
-    } else if (leaf.tag === "variable") {
-      const name = availableName(leaf.name, taken);
-      names.set(leaf.key, name);
+      names.set(keyOf(leaf), twins.length > 1 ? keyOf(leaf) : leaf.name);
+    } else if (leaf.tag !== "meta") {
+      const name = availableName(plainName(leaf.name), taken);
+      names.set(keyOf(leaf), name);
       taken.add(name);
     } else {
-      names.set(leaf.key, unknown.length > 1 ? `_${unknown.indexOf(leaf) + 1}` : "_");
+      names.set(keyOf(leaf), unknown.length > 1 ? `_${unknown.indexOf(leaf) + 1}` : "_");
     }
   }
   return names;
@@ -109,7 +73,7 @@ function spell(names: Names, type: Type): string {
 }
 
 /** A bound variable has its own name; it was made different from the free ones. */
-function leafText(names: Names, type: Named): string {
+function leafText(names: Names, type: Leaf): string {
   return names.get(keyOf(type)) ?? (type.tag === "variable" ? type.name : "_");
 }
 
@@ -135,10 +99,8 @@ function paramText(names: Names, param: Type): string {
 function appliedText(names: Names, type: Type): string {
   const items = tupleItems(type);
   if (items !== undefined) {
-    const [only] = items.map((item) => spell(names, item));
-    return items.length === 1
-      ? `(${only},)`
-      : `(${items.map((item) => spell(names, item)).join(", ")})`;
+    const inner = items.map((item) => spell(names, item)).join(", ");
+    return items.length === 1 ? `(${inner},)` : `(${inner})`;
   }
   const { head, args } = unapply(type);
   return `${spell(names, head)}[${args.map((argument) => spell(names, argument)).join(", ")}]`;

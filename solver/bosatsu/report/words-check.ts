@@ -1,54 +1,40 @@
 import type { MatchOrigin } from "../tree/core.ts";
-import type { CheckProblem } from "../tree/problem-check.ts";
-import type { Region } from "../tree/source.ts";
-import { positionAt } from "../tree/source.ts";
 import { listed } from "./suggest.ts";
 import { typeSpeller } from "./type-text.ts";
 import type { Words } from "./words.ts";
-import { recursionWords } from "./words-recursion.ts";
+import { lineOf, type Messages, type ProblemOf, quoted, say } from "./words.ts";
 
-type ProblemOf<Code extends CheckProblem["code"]> = Extract<CheckProblem, { readonly code: Code }>;
-
-/** Returns the message for a problem of totality, termination or a lint. `text` is its source. */
-export function checkWords(problem: CheckProblem, text: string): Words {
-  switch (problem.code) {
-    case "NonTotalMatch":
-      return missingWords(problem);
-    case "InvalidPattern":
-      return globWords(problem, text);
-    case "MatchesAlwaysTrue":
-      return say(
-        "This pattern matches every value, so the answer is always True.",
-        "Leave the `matches` out, or ask for something that can fail.",
-      );
-    case "UnreachableBranches":
-      return unreachableWords(problem);
-    case "PrivateTypeEscape":
-    case "ExposesMismatch":
-    case "UnusedImport":
-    case "UnusedLets":
-      return customsWords(problem);
-    case "UnusedLet":
-      return unusedWords(problem);
-    case "ShadowedBindingType":
-      return shadowWords(problem, text);
-    case "TodoUsage":
-      return say(
-        "A `todo` stands for what is not written yet: it fits every type, but has no value.",
-        "Write what is meant to be here. Until then `--warn` lets the rest be checked and run.",
-      );
-    default:
-      return recursionWords(problem, (region) => lineOf(text, region));
-  }
-}
-
-function say(message: string, hint?: string): Words {
-  return { message, hint };
-}
-
-function lineOf(text: string, { start }: Region): string {
-  return `line ${positionAt(text, start).line}`;
-}
+/** The messages about totality, exports and lints. */
+export const checkWords = {
+  NonTotalMatch: missingWords,
+  InvalidPattern: globWords,
+  MatchesAlwaysTrue: () =>
+    say(
+      "This pattern matches every value, so the answer is always True.",
+      "Leave the `matches` out, or ask for something that can fail.",
+    ),
+  UnreachableBranches: unreachableWords,
+  UnusedLet: unusedWords,
+  ShadowedBindingType: shadowWords,
+  TodoUsage: () =>
+    say(
+      "A `todo` stands for what is not written yet: it fits every type, but has no value.",
+      "Write what is meant to be here. Until then `--warn` lets the rest be checked and run.",
+    ),
+  PrivateTypeEscape: ({ type, export: item }) =>
+    say(
+      `The type \`${type}\` shows in the exported \`${item}\`, but is not exported itself.`,
+      `Export \`${type}\` too: without its constructors it stays opaque.`,
+    ),
+  ExposesMismatch: exposesWords,
+  UnusedImport: (problem) =>
+    say(
+      `\`${problem.name}\` is imported from \`${problem.package}\` and never used.`,
+      "Remove it from the import.",
+    ),
+  UnusedLets: ({ name }) =>
+    say(`Nothing exported, tested or evaluated needs \`${name}\`.`, "Remove it, or export it."),
+} satisfies Partial<Messages>;
 
 // Matches
 
@@ -106,32 +92,6 @@ function unreachableWords({ branches }: ProblemOf<"UnreachableBranches">): Words
 
 // Exports and names
 
-type CustomsProblem = ProblemOf<
-  "PrivateTypeEscape" | "ExposesMismatch" | "UnusedImport" | "UnusedLets"
->;
-
-function customsWords(problem: CustomsProblem): Words {
-  switch (problem.code) {
-    case "PrivateTypeEscape":
-      return say(
-        `The type \`${problem.type}\` shows in the exported \`${problem.export}\`, but is not exported itself.`,
-        `Export \`${problem.type}\` too: without its constructors it stays opaque.`,
-      );
-    case "ExposesMismatch":
-      return exposesWords(problem);
-    case "UnusedImport":
-      return say(
-        `\`${problem.name}\` is imported from \`${problem.package}\` and never used.`,
-        "Remove it from the import.",
-      );
-    case "UnusedLets":
-      return say(
-        `Nothing exported, tested or evaluated needs \`${problem.name}\`.`,
-        "Remove it, or export it.",
-      );
-  }
-}
-
 function exposesWords({ declared, required, causes }: ProblemOf<"ExposesMismatch">): Words {
   const extra = declared.filter((name) => !required.includes(name));
   const missing = causes.map(
@@ -171,8 +131,4 @@ function shadowWords(problem: ProblemOf<"ShadowedBindingType">, text: string): W
     `\`${name}\` becomes ${quoted(spell(current))} here, but it is ${quoted(spell(previous.type))} since ${lineOf(text, previous.region)}, and within one function a name keeps its type.`,
     "Give the new value a name of its own.",
   );
-}
-
-function quoted(code: string): string {
-  return `\`${code}\``;
 }

@@ -1,42 +1,36 @@
-import type { DeclarationFault, KindProblem } from "../tree/problem-type.ts";
+import type { DeclarationFault } from "../tree/problem-type.ts";
 import type { Kind, Type, Variance } from "../tree/type.ts";
 import { applyType, intType, unapply } from "../tree/type.ts";
 import { kindText } from "./kind-text.ts";
 import { counted } from "./suggest.ts";
 import { typeSpeller, typeText } from "./type-text.ts";
 import type { Words } from "./words.ts";
+import { type Messages, say } from "./words.ts";
 
-export function kindWords(problem: KindProblem): Words {
-  switch (problem.code) {
-    case "KindMismatch":
-      return say(
-        `A type of kind \`${kindText(problem.expected)}\` is needed here, but ${kinded(problem.type, problem.actual)}.`,
-        kindHint(problem),
-      );
-    case "KindInvalidApply": {
-      const spell = typeSpeller([problem.fn, problem.argument]);
-      return say(
-        `\`${spell(problem.fn)}\` takes a type of kind \`${kindText(problem.expected)}\`, but \`${spell(problem.argument)}\` is of kind \`${kindText(problem.actual)}\`.`,
-        kindHint({ type: problem.argument, actual: problem.actual, expected: problem.expected }),
-      );
-    }
-    case "KindCannotTyApply":
-      return say(`\`${typeText(problem.fn)}\` takes no more type arguments.`);
-    case "KindExpectedType": {
-      const more = unapply(problem.type).args.length > 0 ? "more " : "";
-      return say(
-        `\`${typeText(problem.type)}\` is not the type of a value: it needs ${counted(arity(problem.kind), `${more}type argument`)}.`,
-        example(problem.type, problem.kind),
-      );
-    }
-    case "KindInferenceError":
-      return declarationWords(problem.typeName, problem.fault);
-  }
-}
-
-function say(message: string, hint?: string): Words {
-  return { message, hint };
-}
+/** The messages about kinds and variances. */
+export const kindWords = {
+  KindMismatch: (problem) =>
+    say(
+      `A type of kind \`${kindText(problem.expected)}\` is needed here, but ${kinded(problem.type, problem.actual)}.`,
+      kindHint(problem),
+    ),
+  KindInvalidApply: ({ fn, argument, expected, actual }) => {
+    const spell = typeSpeller([fn, argument]);
+    return say(
+      `\`${spell(fn)}\` takes a type of kind \`${kindText(expected)}\`, but \`${spell(argument)}\` is of kind \`${kindText(actual)}\`.`,
+      kindHint({ type: argument, actual, expected }),
+    );
+  },
+  KindCannotTyApply: ({ fn }) => say(`\`${typeText(fn)}\` takes no more type arguments.`),
+  KindExpectedType: ({ type, kind }) => {
+    const more = unapply(type).args.length > 0 ? "more " : "";
+    return say(
+      `\`${typeText(type)}\` is not the type of a value: it needs ${counted(arity(kind), `${more}type argument`)}.`,
+      example(type, kind),
+    );
+  },
+  KindInferenceError: ({ typeName, fault }) => declarationWords(typeName, fault),
+} satisfies Partial<Messages>;
 
 function kinded(type: Type, kind: Kind): string {
   return `\`${typeText(type)}\` is of kind \`${kindText(kind)}\``;

@@ -4,6 +4,7 @@ import { mismatchHint } from "./mismatch-hint.ts";
 import { counted } from "./suggest.ts";
 import { typeSpeller } from "./type-text.ts";
 import type { Words } from "./words.ts";
+import { quoted } from "./words.ts";
 
 type Mismatch = Extract<TypeProblem, { readonly code: "NotUnifiable" | "ContextualTypeError" }>;
 
@@ -24,10 +25,6 @@ export function mismatchWords({ actual, expected, because, detail }: Mismatch): 
 
 /** The types as text in backticks. */
 type Texts = { readonly actual: string; readonly expected: string };
-
-function quoted(text: string): string {
-  return `\`${text}\``;
-}
 
 function text(because: Exclude<Because, { readonly from: "branch" }>, types: Texts): string {
   const { actual, expected } = types;

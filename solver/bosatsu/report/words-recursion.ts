@@ -1,66 +1,46 @@
-import type { CheckProblem, TargetJudgement } from "../tree/problem-check.ts";
-import type { Region } from "../tree/source.ts";
+import type { TargetJudgement } from "../tree/problem-check.ts";
 import { counted, listed } from "./suggest.ts";
 import type { Words } from "./words.ts";
+import { lineOf, type Messages, type ProblemOf, say } from "./words.ts";
 
-type RecursionCode =
-  | "InvalidRecursion"
-  | "NotEnoughRecurArgs"
-  | "IllegalShadow"
-  | "UnexpectedRecur"
-  | "RecurNotOnArg"
-  | "RecurTargetInvalid"
-  | "RecurTargetDuplicate"
-  | "RecursionNotLexicographic"
-  | "IntRecursionObligationFailed"
-  | "LoopRequiresTailRecursion"
-  | "NoRecursiveCall"
-  | "TailRecursiveRecur";
-
-type ProblemOf<Code extends RecursionCode> = Extract<CheckProblem, { readonly code: Code }>;
-
-/** Returns the message for a termination problem. `lineOf` names the line of a region. */
-export function recursionWords(
-  problem: ProblemOf<RecursionCode>,
-  lineOf: (region: Region) => string,
-): Words {
-  switch (problem.code) {
-    case "InvalidRecursion":
-      return placeWords(problem);
-    case "NotEnoughRecurArgs":
-      return say(
-        `This call of \`${problem.def}\` has ${counted(problem.actual, "group")} of arguments, but \`${problem.target}\`, which has to get smaller, is in group ${problem.needed}.`,
-        `Give \`${problem.def}\` all its arguments here.`,
-      );
-    case "IllegalShadow":
-      return say(
-        `Inside \`${problem.def}\` its name cannot mean anything else.`,
-        "Give this another name.",
-      );
-    case "RecursionNotLexicographic":
-      return comparedWords(problem);
-    case "IntRecursionObligationFailed":
-      return intWords(problem);
-    case "LoopRequiresTailRecursion":
-      return say(
-        `A \`loop\` keeps no stack, so a call of \`${problem.def}\` has to be the last thing that a branch does; the one on ${lineOf(problem.call)} is not.`,
-        "Carry the result along in a parameter, or use `recur`.",
-      );
-    case "NoRecursiveCall":
-      return say(`Nothing in this \`${problem.form}\` is a recursive call.`, "Use `match`.");
-    case "TailRecursiveRecur":
-      return say(
-        `Every recursive call of \`${problem.def}\` is the last thing that its branch does, so no stack is needed.`,
-        "Use `loop` in place of `recur`.",
-      );
-    default:
-      return headerWords(problem);
-  }
-}
-
-function say(message: string, hint?: string): Words {
-  return { message, hint };
-}
+/** The messages about recursion that may not terminate. */
+export const recursionWords = {
+  InvalidRecursion: placeWords,
+  NotEnoughRecurArgs: ({ def, actual, target, needed }) =>
+    say(
+      `This call of \`${def}\` has ${counted(actual, "group")} of arguments, but \`${target}\`, which has to get smaller, is in group ${needed}.`,
+      `Give \`${def}\` all its arguments here.`,
+    ),
+  IllegalShadow: ({ def }) =>
+    say(`Inside \`${def}\` its name cannot mean anything else.`, "Give this another name."),
+  RecursionNotLexicographic: comparedWords,
+  IntRecursionObligationFailed: intWords,
+  LoopRequiresTailRecursion: ({ def, call }, text) =>
+    say(
+      `A \`loop\` keeps no stack, so a call of \`${def}\` has to be the last thing that a branch does; the one on ${lineOf(text, call)} is not.`,
+      "Carry the result along in a parameter, or use `recur`.",
+    ),
+  NoRecursiveCall: ({ form }) =>
+    say(`Nothing in this \`${form}\` is a recursive call.`, "Use `match`."),
+  TailRecursiveRecur: ({ def }) =>
+    say(
+      `Every recursive call of \`${def}\` is the last thing that its branch does, so no stack is needed.`,
+      "Use `loop` in place of `recur`.",
+    ),
+  UnexpectedRecur: unexpectedWords,
+  RecurNotOnArg: ({ form, target, def, params }) =>
+    say(
+      `A \`${form}\` takes apart parameters of its def, and \`${target}\` is none of \`${def}\`.`,
+      paramsHint(params),
+    ),
+  RecurTargetInvalid: ({ form, def, params }) =>
+    say(
+      `After \`${form}\` stands a parameter of \`${def}\`, or a tuple of some, and not an expression.`,
+      paramsHint(params),
+    ),
+  RecurTargetDuplicate: ({ target, form }) =>
+    say(`\`${target}\` stands twice after this \`${form}\`.`, "Name it once."),
+} satisfies Partial<Messages>;
 
 function placeWords({ def, why }: ProblemOf<"InvalidRecursion">): Words {
   switch (why) {
@@ -84,32 +64,6 @@ function placeWords({ def, why }: ProblemOf<"InvalidRecursion">): Words {
         `\`${def}\` is mentioned inside another def, where what has become smaller is not known.`,
         "Make the inner def a lambda, or give it what it needs as an argument.",
       );
-  }
-}
-
-type HeaderCode =
-  | "UnexpectedRecur"
-  | "RecurNotOnArg"
-  | "RecurTargetInvalid"
-  | "RecurTargetDuplicate";
-
-function headerWords(problem: ProblemOf<HeaderCode>): Words {
-  const { form } = problem;
-  switch (problem.code) {
-    case "UnexpectedRecur":
-      return unexpectedWords(problem);
-    case "RecurNotOnArg":
-      return say(
-        `A \`${form}\` takes apart parameters of its def, and \`${problem.target}\` is none of \`${problem.def}\`.`,
-        paramsHint(problem.params),
-      );
-    case "RecurTargetInvalid":
-      return say(
-        `After \`${form}\` stands a parameter of \`${problem.def}\`, or a tuple of some, and not an expression.`,
-        paramsHint(problem.params),
-      );
-    case "RecurTargetDuplicate":
-      return say(`\`${problem.target}\` stands twice after this \`${form}\`.`, "Name it once.");
   }
 }
 

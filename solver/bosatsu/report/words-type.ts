@@ -1,80 +1,53 @@
-import type { TypeProblem } from "../tree/problem-type.ts";
 import { asFunction, type Type, unapply } from "../tree/type.ts";
 import { counted, listed } from "./suggest.ts";
 import { typeSpeller, typeText } from "./type-text.ts";
 import type { Words } from "./words.ts";
-import { kindWords } from "./words-kind.ts";
+import { type Messages, type ProblemOf, say } from "./words.ts";
 import { mismatchWords } from "./words-mismatch.ts";
 
-export function typeWords(problem: TypeProblem): Words {
-  switch (problem.code) {
-    case "NotUnifiable":
-    case "ContextualTypeError":
-      return mismatchWords(problem);
-    case "NotPolymorphicEnough":
-    case "SubsumptionCheckFailure":
-    case "HiddenTypeEscapes":
-    case "UnexpectedMeta":
-      return generalityWords(problem);
-    case "ArityMismatch":
-    case "ConstructorArityMismatch":
-    case "ArityTooLarge":
-      return arityWords(problem);
-    case "UnionPatternBindMismatch":
-      return say(
-        `Not every alternative of this pattern binds ${listed(problem.names)}.`,
-        "Alternatives of `|` must bind the same names. Use `_` where a value is not needed.",
-      );
-    case "UnknownDefined":
-      return say(
-        `A type variable stands for \`${problem.name}\` here, a type of \`${problem.package}\`, which is not imported.`,
-        `Add \`from ${problem.package} import ${problem.name}\`.`,
-      );
-    case "KindMismatch":
-    case "KindInvalidApply":
-    case "KindCannotTyApply":
-    case "KindExpectedType":
-    case "KindInferenceError":
-      return kindWords(problem);
-  }
-}
-
-type ProblemOf<Code extends TypeProblem["code"]> = Extract<TypeProblem, { readonly code: Code }>;
-
-function say(message: string, hint?: string): Words {
-  return { message, hint };
-}
-
-function generalityWords(
-  problem: ProblemOf<
-    "NotPolymorphicEnough" | "SubsumptionCheckFailure" | "HiddenTypeEscapes" | "UnexpectedMeta"
-  >,
-): Words {
-  switch (problem.code) {
-    case "NotPolymorphicEnough":
-      return notPolymorphicWords(problem);
-    case "SubsumptionCheckFailure": {
-      const spell = typeSpeller([problem.actual, problem.expected]);
-      return say(
-        `This is \`${spell(problem.actual)}\`, which is not general enough for \`${spell(problem.expected)}\`: it would have to work for every \`${problem.variable}\`.`,
-      );
-    }
-    case "HiddenTypeEscapes":
-      return say(
-        `The type \`${problem.variable}\` is hidden in a value that was opened here, and it would be seen outside.`,
-        "What leaves the match must not depend on the hidden type; use the value inside of the branch, or hide it again with `exists`.",
-      );
-    case "UnexpectedMeta": {
-      const spell = typeSpeller([problem.part, problem.whole]);
-      return say(
-        `The type \`${spell(problem.part)}\` of one part of this would have to contain itself: it would be \`${spell(problem.whole)}\`.`,
-        asFunction(problem.whole) === undefined
-          ? "Only a type with a name can contain itself: declare a `struct` or an `enum`, or put the same kind of thing everywhere."
-          : "A function cannot take itself as an argument. A parameter that is used at several types needs an annotation, such as `(f: forall a. a -> a)`.",
-      );
-    }
-  }
-}
+/** The messages about type errors. */
+export const typeWords = {
+  NotUnifiable: mismatchWords,
+  ContextualTypeError: mismatchWords,
+  UnionPatternBindMismatch: ({ names }) =>
+    say(
+      `Not every alternative of this pattern binds ${listed(names)}.`,
+      "Alternatives of `|` must bind the same names. Use `_` where a value is not needed.",
+    ),
+  UnknownDefined: (problem) =>
+    say(
+      `A type variable stands for \`${problem.name}\` here, a type of \`${problem.package}\`, which is not imported.`,
+      `Add \`from ${problem.package} import ${problem.name}\`.`,
+    ),
+  NotPolymorphicEnough: notPolymorphicWords,
+  SubsumptionCheckFailure: ({ actual, expected, variable }) => {
+    const spell = typeSpeller([actual, expected]);
+    return say(
+      `This is \`${spell(actual)}\`, which is not general enough for \`${spell(expected)}\`: it would have to work for every \`${variable}\`.`,
+    );
+  },
+  HiddenTypeEscapes: ({ variable }) =>
+    say(
+      `The type \`${variable}\` is hidden in a value that was opened here, and it would be seen outside.`,
+      "What leaves the match must not depend on the hidden type; use the value inside of the branch, or hide it again with `exists`.",
+    ),
+  UnexpectedMeta: ({ part, whole }) => {
+    const spell = typeSpeller([part, whole]);
+    return say(
+      `The type \`${spell(part)}\` of one part of this would have to contain itself: it would be \`${spell(whole)}\`.`,
+      asFunction(whole) === undefined
+        ? "Only a type with a name can contain itself: declare a `struct` or an `enum`, or put the same kind of thing everywhere."
+        : "A function cannot take itself as an argument. A parameter that is used at several types needs an annotation, such as `(f: forall a. a -> a)`.",
+    );
+  },
+  ArityMismatch: functionArityWords,
+  ConstructorArityMismatch: constructorArityWords,
+  ArityTooLarge: ({ actual, max }) =>
+    say(
+      `This passes ${counted(actual, "argument")}, and a function takes at most ${max}.`,
+      "Put some of them into a struct.",
+    ),
+} satisfies Partial<Messages>;
 
 function notPolymorphicWords({
   expected,
@@ -109,22 +82,6 @@ function isErrorOfProg(type: Type, variable: string): boolean {
   const { head, args } = unapply(type);
   const isProg = head.tag === "constant" && head.package === "Bosatsu/Prog" && head.name === "Prog";
   return isProg && args[0]?.tag === "variable" && args[0].name === variable;
-}
-
-function arityWords(
-  problem: ProblemOf<"ArityMismatch" | "ConstructorArityMismatch" | "ArityTooLarge">,
-): Words {
-  switch (problem.code) {
-    case "ArityMismatch":
-      return functionArityWords(problem);
-    case "ConstructorArityMismatch":
-      return constructorArityWords(problem);
-    case "ArityTooLarge":
-      return say(
-        `This passes ${counted(problem.actual, "argument")}, and a function takes at most ${problem.max}.`,
-        "Put some of them into a struct.",
-      );
-  }
 }
 
 function functionArityWords({ role, of, expected, actual }: ProblemOf<"ArityMismatch">): Words {

@@ -37,9 +37,9 @@ export function startBody(scope: Scope): void {
   if (owner !== undefined) owner.part = "body";
 }
 
-function reportUnusedVariables(
+export function reportUnusedVariables(
   scope: Scope,
-  def: Def,
+  def: Pick<Def, "name" | "region">,
   { variables }: VariableFrame,
   repeated: readonly string[],
 ): void {

@@ -45,7 +45,11 @@ export function reportDuplications(scope: Scope, { statements }: PackageSyntax):
       reportTwice(scope, "field", named);
     }
   }
-  reportShadowedExternals(scope, statements);
+  const names = new Set(within(externals, valueNames).map(({ name }) => name));
+  const others = statements.filter(({ tag }) => tag !== "external-value");
+  for (const { name, region } of within(others, valueNames)) {
+    if (names.has(name)) report(scope, region, { code: "ExtDefShadow", name });
+  }
 }
 
 function within(
@@ -70,21 +74,6 @@ function reportTwice(
     const before = first.get(name);
     if (before === undefined) first.set(name, region);
     else report(scope, before, { code: "Duplication", what, name, again: region });
-  }
-}
-
-function reportShadowedExternals(scope: Scope, statements: readonly Statement[]): void {
-  const externals = new Set(
-    within(
-      statements.filter(({ tag }) => tag === "external-value"),
-      valueNames,
-    ).map(({ name }) => name),
-  );
-  for (const statement of statements) {
-    if (statement.tag === "external-value") continue;
-    for (const name of valueNames(statement)) {
-      if (externals.has(name)) report(scope, statement.region, { code: "ExtDefShadow", name });
-    }
   }
 }
 

@@ -1,5 +1,5 @@
 import type { ResolvedExport, TypeDeclaration } from "../tree/core.ts";
-import type { ExportItem, PackageSyntax } from "../tree/syntax.ts";
+import type { PackageSyntax } from "../tree/syntax.ts";
 import { nearNames } from "./near-names.ts";
 import type { Scope } from "./scope.ts";
 import { report } from "./scope.ts";
@@ -11,42 +11,18 @@ export function resolveExports(
   types: readonly TypeDeclaration[],
 ): readonly ResolvedExport[] {
   const names = new Set(types.map(({ name }) => name));
-  return (exports?.items ?? []).flatMap((item) =>
-    item.tag === "value" ? exportValue(scope, item) : exportType(scope, item, names),
-  );
-}
-
-type ItemOf<Tag extends ExportItem["tag"]> = Extract<ExportItem, { readonly tag: Tag }>;
-
-function exportValue(scope: Scope, { name }: ItemOf<"value">): readonly ResolvedExport[] {
-  const { text, region } = name;
-  const meaning = scope.values.get(text);
-  if (meaning?.tag === "global" && meaning.import === undefined) {
-    return [{ tag: "value", name: text, global: meaning.name, region }];
-  }
-  report(scope, region, {
-    code: "UnknownExport",
-    name: text,
-    upper: false,
-    imported: meaning !== undefined,
-    suggestions: nearNames(text, scope.defined.values.keys()),
+  return (exports?.items ?? []).flatMap((item): readonly ResolvedExport[] => {
+    const { text: name, region } = item.name;
+    const upper = item.tag === "type";
+    if (upper && names.has(name))
+      return [{ tag: "type", name, constructors: item.constructors, region }];
+    const meaning = (upper ? scope.types : scope.values).get(name);
+    if (meaning?.tag === "global" && meaning.import === undefined) {
+      return [{ tag: "value", name, global: meaning.name, region }];
+    }
+    const imported = meaning !== undefined;
+    const suggestions = nearNames(name, upper ? names : scope.defined.values.keys());
+    report(scope, region, { code: "UnknownExport", name, upper, imported, suggestions });
+    return [];
   });
-  return [];
-}
-
-function exportType(
-  scope: Scope,
-  { name, constructors }: ItemOf<"type">,
-  own: ReadonlySet<string>,
-): readonly ResolvedExport[] {
-  const { text, region } = name;
-  if (own.has(text)) return [{ tag: "type", name: text, constructors, region }];
-  report(scope, region, {
-    code: "UnknownExport",
-    name: text,
-    upper: true,
-    imported: scope.types.has(text),
-    suggestions: nearNames(text, own),
-  });
-  return [];
 }

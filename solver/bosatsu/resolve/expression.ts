@@ -1,6 +1,5 @@
 import type { Expr } from "../tree/core.ts";
 import type { Expression } from "../tree/syntax.ts";
-import { arityMax } from "../tree/type.ts";
 import { resolveBlock } from "./block.ts";
 import {
   resolveDict,
@@ -15,7 +14,7 @@ import { lambda } from "./lambda.ts";
 import { constructorNamed, predefConstructor, resolveName } from "./lookup.ts";
 import { resolveRecord } from "./record.ts";
 import type { Scope } from "./scope.ts";
-import { report } from "./scope.ts";
+import { checkWidth, report } from "./scope.ts";
 import { resolveType } from "./type-ref.ts";
 
 /** Returns the context that resolves one package's expressions. */
@@ -146,11 +145,7 @@ function applied(context: Context, apply: Apply, left: Expr): Expr {
 function resolveTuple(context: Context, expression: ExpressionOf<"tuple">): Expr {
   const { items, region } = expression;
   if (items.length === 0) return predefConstructor("Unit", region);
-  if (items.length > arityMax) {
-    const actual = items.length;
-    const problem = { code: "TooManyConstructorArgs", of: "tuple", actual, max: arityMax } as const;
-    report(context.scope, region, problem);
-  }
+  checkWidth(context.scope, "tuple", items.length, region);
   return {
     tag: "apply",
     fn: predefConstructor(`Tuple${items.length}`, region),

@@ -1,9 +1,9 @@
 import type { DeclaredParameter, FieldDeclaration, TopLevel } from "../tree/core.ts";
 import type { Problem, ProblemData } from "../tree/problem.ts";
 import type { Region } from "../tree/source.ts";
-import { freeVariables } from "../tree/substitute.ts";
 import type { Expression, Field, TypeParameter } from "../tree/syntax.ts";
 import type { BoundVariable, Type } from "../tree/type.ts";
+import { freeVariables } from "../tree/type-leaves.ts";
 import type { Context } from "./context.ts";
 import { quantified } from "./definition.ts";
 import type { Scope, TypeVariable } from "./scope.ts";

@@ -1,4 +1,5 @@
 import type { ResolvedImport, ResolvedPackage } from "../tree/core.ts";
+import { variantsOf } from "../tree/core.ts";
 import type { Import, ImportItem, PackageSyntax } from "../tree/syntax.ts";
 import { arityMax, predef } from "../tree/type.ts";
 import type { Interface } from "./interface.ts";
@@ -112,11 +113,7 @@ function reportUnknownName(
     : [...visible.values.keys()];
   const inside = [
     ...resolved.values.map((value) => (value.tag === "value" ? value.written : value.name)),
-    ...resolved.types.flatMap((type) =>
-      type.body.tag === "data"
-        ? [type.name, ...type.body.constructors.map((it) => it.name)]
-        : [type.name],
-    ),
+    ...resolved.types.flatMap((type) => [type, ...variantsOf(type)].map((it) => it.name)),
   ];
   report(scope, name.region, {
     code: "UnknownImportName",

@@ -1,10 +1,10 @@
 import type { CoreListItem, CorePattern, CoreStringPart, Local } from "../tree/core.ts";
 import type { Region } from "../tree/source.ts";
 import type { Pattern } from "../tree/syntax.ts";
-import { arityMax, predef } from "../tree/type.ts";
+import { predef } from "../tree/type.ts";
 import { resolveConstructorPattern } from "./constructor-pattern.ts";
 import type { Scope } from "./scope.ts";
-import { bind, freshLocal, report } from "./scope.ts";
+import { bind, checkWidth, freshLocal, report } from "./scope.ts";
 import { resolveType } from "./type-ref.ts";
 
 type PatternOf<Tag extends Pattern["tag"]> = Extract<Pattern, { readonly tag: Tag }>;
@@ -76,14 +76,7 @@ function localFor(binder: Binder, name: string, region: Region): Local {
 
 function tuplePattern(binder: Binder, pattern: PatternOf<"tuple">): CorePattern {
   const { items, region } = pattern;
-  if (items.length > arityMax) {
-    report(binder.scope, region, {
-      code: "TooManyConstructorArgs",
-      of: "tuple",
-      actual: items.length,
-      max: arityMax,
-    });
-  }
+  checkWidth(binder.scope, "tuple", items.length, region);
   const name = items.length === 0 ? "Unit" : `Tuple${items.length}`;
   const args = items.map((item) => corePattern(binder, item));
   return { tag: "constructor", ref: { package: predef, name }, args, region };

@@ -3,6 +3,7 @@ import type { Problem, ProblemData } from "../tree/problem.ts";
 import type { Region } from "../tree/source.ts";
 import type { Statement } from "../tree/syntax.ts";
 import type { Kind } from "../tree/type.ts";
+import { arityMax } from "../tree/type.ts";
 
 /** An import that is marked when something mentions it. */
 export type ImportUse = { used: boolean };
@@ -143,4 +144,15 @@ export function hiddenName(scope: Scope, name: string): string {
   let hidden = name;
   for (let count = 1; scope.defined.values.has(hidden); count += 1) hidden = `${name}$${count}`;
   return uniqueName(scope, hidden);
+}
+
+/** Reports a tuple or a constructor with more than `arityMax` parts. */
+export function checkWidth(
+  scope: Scope,
+  of: "tuple" | "fields",
+  actual: number,
+  region: Region,
+): void {
+  if (actual <= arityMax) return;
+  report(scope, region, { code: "TooManyConstructorArgs", of, actual, max: arityMax });
 }

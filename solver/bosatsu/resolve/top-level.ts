@@ -4,13 +4,13 @@ import type { Def, Pattern, Statement } from "../tree/syntax.ts";
 import type { Type } from "../tree/type.ts";
 import { annotated, takeAnnotation } from "./annotation.ts";
 import type { Context } from "./context.ts";
-import { quantified, resolveDefinition, startBody } from "./definition.ts";
+import { quantified, reportUnusedVariables, resolveDefinition, startBody } from "./definition.ts";
 import { localExpr, matchOne } from "./lambda.ts";
 import { predefConstructor } from "./lookup.ts";
 import { resolvePattern } from "./pattern.ts";
 import { keepOnly, patternNames } from "./pattern-names.ts";
 import type { Scope } from "./scope.ts";
-import { hiddenName, localOf, report, scoped, uniqueName } from "./scope.ts";
+import { hiddenName, localOf, scoped, uniqueName } from "./scope.ts";
 import { resolveType } from "./type-ref.ts";
 import { boundVariables, declareVariables, popFrame, pushFrame } from "./type-variables.ts";
 
@@ -148,12 +148,7 @@ function resolveExternal({ scope }: Context, statement: StatementOf<"external-va
   const repeated = declareVariables(scope, frame, typeParameters ?? []);
   const type = resolveType(scope, statement.type);
   popFrame(scope, frame);
-  const unused = [...frame.variables.values()].filter(({ used }) => !used);
-  if (unused.length > 0 || repeated.length > 0) {
-    const names = unused.map((variable) => variable.written);
-    const problem = { name: written, unused: names, repeated };
-    report(scope, region, { code: "InvalidDefTypeParameters", ...problem });
-  }
+  reportUnusedVariables(scope, statement, frame, repeated);
   const name = uniqueName(scope, written);
   define(scope, written, name);
   const vars = boundVariables(frame);

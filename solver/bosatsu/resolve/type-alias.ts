@@ -1,7 +1,8 @@
 import type { TypeDeclaration } from "../tree/core.ts";
-import { freeVariables, substitute } from "../tree/substitute.ts";
+import { substitute } from "../tree/substitute.ts";
 import type { Type } from "../tree/type.ts";
-import { applyType } from "../tree/type.ts";
+import { applyType, argumentsByName } from "../tree/type.ts";
+import { freeVariables } from "../tree/type-leaves.ts";
 
 /**
  * Returns the right side of an alias for these arguments; arguments beyond its parameters are applied
@@ -15,11 +16,7 @@ export function expandAlias(declaration: TypeDeclaration, args: readonly Type[])
   const params = declaration.params.map(({ name }) => name);
   const body = withoutLast(declaration.body.type, params.slice(args.length));
   if (body === undefined) return undefined;
-  const given = new Map<string, Type>();
-  for (const [index, param] of params.slice(0, args.length).entries()) {
-    const arg = args[index];
-    if (arg !== undefined) given.set(param, arg);
-  }
+  const given = argumentsByName(declaration.params, args);
   return applyType(substitute(body, given), ...args.slice(params.length));
 }
 

@@ -4,14 +4,14 @@ import type {
   TopLevel,
   TypeDeclaration,
 } from "../tree/core.ts";
-import type { Region } from "../tree/source.ts";
 import type { Statement, TypeParameter, Variant } from "../tree/syntax.ts";
-import { arityMax, unitType } from "../tree/type.ts";
+import { availableName } from "../tree/tidy-type.ts";
+import { unitType } from "../tree/type.ts";
 import type { Context } from "./context.ts";
 import type { FieldOutcome } from "./field.ts";
 import { declared, resolveField } from "./field.ts";
 import type { ConstructorMeaning, Scope, VariableFrame } from "./scope.ts";
-import { report } from "./scope.ts";
+import { checkWidth, report } from "./scope.ts";
 import { resolveType } from "./type-ref.ts";
 import { declareVariables, namesOf, popFrame, pushFrame } from "./type-variables.ts";
 
@@ -245,7 +245,7 @@ function resolveVariant(
   const { region } = variant;
   const own = variant.typeParameters ?? [];
   reportShared(scope, statement, variant, own);
-  if (variant.fields.length > arityMax) reportTooMany(scope, variant.fields.length, region);
+  checkWidth(scope, "fields", variant.fields.length, region);
   const frame = pushFrame(scope, false);
   declareVariables(scope, frame, own);
   const names = namesOf(variant.fields);
@@ -279,10 +279,6 @@ function reportShared(
   });
 }
 
-function reportTooMany(scope: Scope, actual: number, region: Region): void {
-  report(scope, region, { code: "TooManyConstructorArgs", of: "fields", actual, max: arityMax });
-}
-
 /** Gives each untyped field a new type parameter, named by the first free letter. */
 function nameUntyped(
   frame: VariableFrame,
@@ -292,10 +288,9 @@ function nameUntyped(
     ...frame.variables.keys(),
     ...outcomes.flatMap(({ head }) => head.existentials.map(({ name }) => name)),
   ]);
-  const letters = parameterNames();
   const next = (): string => {
-    let name = letters.next().value;
-    while (taken.has(name)) name = letters.next().value;
+    const name = availableName("", taken);
+    taken.add(name);
     return name;
   };
   return outcomes.map(({ head, fields }) => ({
@@ -312,12 +307,4 @@ function addUntyped(frame: VariableFrame, written: string): string {
   const kind = { tag: "star" } as const;
   frame.variables.set(written, { written, name: written, kind, loose: false, used: true });
   return written;
-}
-
-/** Yields `a` to `z`, then `a1` to `z1`, and so on. */
-function* parameterNames(): Generator<string, never> {
-  for (let round = 0; ; round += 1) {
-    for (const letter of "abcdefghijklmnopqrstuvwxyz")
-      yield round === 0 ? letter : `${letter}${round}`;
-  }
 }

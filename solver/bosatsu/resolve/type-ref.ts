@@ -4,7 +4,7 @@ import type { Type } from "../tree/type.ts";
 import { applyType, arityMax, functionType, tupleType, unitType } from "../tree/type.ts";
 import { nearNames } from "./near-names.ts";
 import type { Scope } from "./scope.ts";
-import { report } from "./scope.ts";
+import { checkWidth, report } from "./scope.ts";
 import { expandAlias } from "./type-alias.ts";
 import {
   boundVariables,
@@ -93,14 +93,8 @@ function resolveFunctionType(scope: Scope, ref: TypeRefOf<"function">): Type {
 
 function resolveTupleType(scope: Scope, ref: TypeRefOf<"tuple">): Type {
   const items = ref.items.map((item) => resolveType(scope, item));
-  if (items.length <= arityMax) return tupleType(items);
-  report(scope, ref.region, {
-    code: "TooManyConstructorArgs",
-    of: "tuple",
-    actual: items.length,
-    max: arityMax,
-  });
-  return unitType;
+  checkWidth(scope, "tuple", items.length, ref.region);
+  return items.length <= arityMax ? tupleType(items) : unitType;
 }
 
 function quantifiedType(scope: Scope, ref: TypeRefOf<"forall" | "exists">): Type {

@@ -1,4 +1,4 @@
-import type { KindRef, Name, TypeParameter } from "../tree/syntax.ts";
+import type { Name, TypeParameter } from "../tree/syntax.ts";
 import type { BoundVariable, Kind } from "../tree/type.ts";
 import { star } from "../tree/type.ts";
 import type { Scope, TypeVariable, VariableFrame } from "./scope.ts";
@@ -27,7 +27,7 @@ export function declareVariables(
   const repeated: string[] = [];
   for (const param of params) {
     if (frame.variables.has(param.name.text)) repeated.push(param.name.text);
-    else addVariable(scope, frame, param.name.text, kindOf(param.kind));
+    else addVariable(scope, frame, param.name.text, param.kind ?? star);
   }
   return repeated;
 }
@@ -81,11 +81,6 @@ function freeName(scope: Scope, written: string, loose: boolean): string {
 /** Returns the variables of a frame, as a quantifier lists them. */
 export function boundVariables(frame: VariableFrame): readonly BoundVariable[] {
   return [...frame.variables.values()].map(({ name, kind }) => ({ name, kind }));
-}
-
-/** An unwritten kind is `*`. */
-function kindOf(ref: KindRef | undefined): Kind {
-  return ref ?? star;
 }
 
 export function namesOf(params: readonly { readonly name: Name }[]): readonly string[] {

@@ -277,3 +277,10 @@ export type ResolvedPackage = {
   /** Types and values in one order: `types[i]` may mention only what precedes it. */
   readonly values: readonly TopLevel[];
 };
+
+export type ExprOf<Tag extends Expr["tag"]> = Extract<Expr, { readonly tag: Tag }>;
+
+/** Returns the constructors of a struct or an enum, and none for any other type. */
+export function variantsOf(type: TypeDeclaration | undefined): readonly ConstructorDeclaration[] {
+  return type?.body.tag === "data" ? type.body.constructors : [];
+}

@@ -1,7 +1,7 @@
 import type { CoreBranch, Expr, Guard } from "./core.ts";
 
 /** Returns the direct parts of an expression, in the order of the source; guards included. */
-function childrenOf(expr: Expr): readonly Expr[] {
+export function childrenOf(expr: Expr): readonly Expr[] {
   switch (expr.tag) {
     case "local":
     case "global":
@@ -41,4 +41,13 @@ export function* expressionsIn(root: Expr): Iterable<Expr> {
     yield expr;
     for (const child of childrenOf(expr).toReversed()) open.push(child);
   }
+}
+
+/** Returns an expression without the annotations and quantifiers around it. */
+export function withoutTypes(expr: Expr): Expr {
+  let inner = expr;
+  while (inner.tag === "annotate" || inner.tag === "generic") {
+    inner = inner.tag === "annotate" ? inner.value : inner.body;
+  }
+  return inner;
 }

@@ -1,4 +1,5 @@
-import type { BoundVariable, Type } from "./type.ts";
+import type { Quantified, Type } from "./type.ts";
+import { freeVariables } from "./type-leaves.ts";
 
 /**
  * Returns the type with these free variables replaced, all at once. A quantifier that would catch a
@@ -25,10 +26,7 @@ export function substitute(type: Type, replacements: ReadonlyMap<string, Type>):
   }
 }
 
-function substituteInside(
-  type: Extract<Type, { readonly vars: readonly BoundVariable[] }>,
-  replacements: ReadonlyMap<string, Type>,
-): Type {
+function substituteInside(type: Quantified, replacements: ReadonlyMap<string, Type>): Type {
   const inner = new Map(replacements);
   for (const { name } of type.vars) inner.delete(name);
   const caught = new Set([...inner.values()].flatMap((it) => [...freeVariables(it)]));
@@ -47,24 +45,4 @@ function freshName(name: string, taken: ReadonlySet<string>): string {
   let count = 1;
   while (taken.has(`${name}$${count}`)) count += 1;
   return `${name}$${count}`;
-}
-
-/** Returns the variables that no quantifier of the type binds, in order of first appearance. */
-export function freeVariables(type: Type): ReadonlySet<string> {
-  switch (type.tag) {
-    case "variable":
-      return new Set([type.name]);
-    case "apply":
-      return new Set([...freeVariables(type.fn), ...freeVariables(type.argument)]);
-    case "forall":
-    case "exists": {
-      const free = new Set(freeVariables(type.body));
-      for (const { name } of type.vars) free.delete(name);
-      return free;
-    }
-    case "constant":
-    case "skolem":
-    case "meta":
-      return new Set();
-  }
 }

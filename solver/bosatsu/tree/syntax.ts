@@ -1,4 +1,5 @@
 import type { Region } from "./source.ts";
+import type { Kind, Variance } from "./type.ts";
 
 /** The tree as written: nothing resolved, nothing desugared. Every node has its region. */
 
@@ -13,23 +14,11 @@ export type Literal =
 
 // Kinds and types
 
-export type VarianceRef = "co" | "contra" | "phantom" | "invariant";
-
-/** A kind as written: `*`, or an arrow whose argument may carry a variance. */
-export type KindRef =
-  | { readonly tag: "star" }
-  | {
-      readonly tag: "arrow";
-      readonly variance: VarianceRef;
-      readonly argument: KindRef;
-      readonly result: KindRef;
-    };
-
 /** `a`, `a: +*`, `f: * -> *`. Variance and kind are absent where the source says nothing. */
 export type TypeParameter = {
   readonly name: Name;
-  readonly variance: VarianceRef | undefined;
-  readonly kind: KindRef | undefined;
+  readonly variance: Variance | undefined;
+  readonly kind: Kind | undefined;
 };
 
 export type TypeRef =

@@ -1,4 +1,5 @@
-import type { BoundVariable, Type } from "./type.ts";
+import type { Quantified, Type } from "./type.ts";
+import { freeVariables } from "./type-leaves.ts";
 
 /**
  * Prepares a type for display: orders bound variables by first use, drops unused ones, and gives them
@@ -48,15 +49,8 @@ function tidy(type: Type, naming: Naming): Type {
   }
 }
 
-function tidyQuantified(
-  { tag, vars, body }: Extract<Type, { readonly vars: readonly BoundVariable[] }>,
-  naming: Naming,
-): Type {
-  const order = new Map<string, number>();
-  noteUses(body, new Set(), order);
-  const used = vars
-    .filter(({ name }) => order.has(name))
-    .toSorted((one, other) => (order.get(one.name) ?? 0) - (order.get(other.name) ?? 0));
+function tidyQuantified({ tag, vars, body }: Quantified, naming: Naming): Type {
+  const used = [...freeVariables(body)].flatMap((free) => vars.filter(({ name }) => name === free));
   const names = new Map(naming.names);
   const taken = new Set(naming.taken);
   // Names that somebody chose come before the ones that we make up.
@@ -75,27 +69,4 @@ function tidyQuantified(
     vars: used.map(({ name, kind }) => ({ name: names.get(name) ?? name, kind })),
     body: tidied,
   };
-}
-
-/** Numbers the free variables by first use. */
-function noteUses(type: Type, bound: ReadonlySet<string>, order: Map<string, number>): void {
-  switch (type.tag) {
-    case "variable":
-      if (!bound.has(type.name) && !order.has(type.name)) order.set(type.name, order.size);
-      return;
-    case "apply":
-      noteUses(type.fn, bound, order);
-      noteUses(type.argument, bound, order);
-      return;
-    case "forall":
-    case "exists":
-      noteUses(type.body, new Set([...bound, ...type.vars.map(({ name }) => name)]), order);
-      return;
-    case "meta":
-      if (type.meta.solution !== undefined) noteUses(type.meta.solution, bound, order);
-      return;
-    case "constant":
-    case "skolem":
-      return;
-  }
 }

@@ -72,26 +72,68 @@ export const stringType: Type = constant("String");
 export const charType: Type = constant("Char");
 export const floatType: Type = constant("Float64");
 
-/** Head and arguments of a chain of applications. */
+export type Quantified = Extract<Type, { readonly vars: readonly BoundVariable[] }>;
+
+/** Returns the type without solved metas at its root. */
+export function prune(type: Type): Type {
+  let pruned = type;
+  while (pruned.tag === "meta" && pruned.meta.solution !== undefined) pruned = pruned.meta.solution;
+  return pruned;
+}
+
+/** Returns the head and arguments of a chain of applications. */
 export function unapply(type: Type): { readonly head: Type; readonly args: readonly Type[] } {
   const args: Type[] = [];
-  let head = type;
+  let head = prune(type);
   while (head.tag === "apply") {
     args.push(head.argument);
-    head = head.fn;
+    head = prune(head.fn);
   }
   return { head, args: args.reverse() };
 }
 
-/** Parameters and result when the type is a function whose head needs no further solving. */
-export function asFunction(
-  type: Type,
-): { readonly params: readonly Type[]; readonly result: Type } | undefined {
+export type FunctionParts = { readonly params: readonly Type[]; readonly result: Type };
+
+/** Returns the parameters and result of a type that is known to be a function. */
+export function asFunction(type: Type): FunctionParts | undefined {
   const { head, args } = unapply(type);
-  if (head.tag !== "constant" || head.package !== predef || !/^Fn\d+$/.test(head.name)) {
-    return undefined;
-  }
   const result = args.at(-1);
-  if (result === undefined || args.length !== Number(head.name.slice(2)) + 1) return undefined;
+  if (result === undefined || functionArity(head) !== args.length - 1) return undefined;
   return { params: args.slice(0, -1), result };
+}
+
+/** Returns the number of parameters when the type is one of the constants `Fn1`, `Fn2`, ... */
+export function functionArity(type: Type): number | undefined {
+  if (type.tag !== "constant" || type.package !== predef) return undefined;
+  const digits = /^Fn(\d+)$/.exec(type.name)?.[1];
+  return digits === undefined ? undefined : Number(digits);
+}
+
+/**
+ * Returns `forall vars. body`, merged with a `forall` that stands there; `body` itself without
+ * variables.
+ */
+export function quantify(tag: Quantified["tag"], vars: readonly BoundVariable[], body: Type): Type {
+  if (vars.length === 0) return body;
+  if (body.tag === tag) return { tag, vars: [...vars, ...body.vars], body: body.body };
+  return { tag, vars, body };
+}
+
+type Qualified = { readonly package: string; readonly name: string };
+
+/** Tells whether two types, constructors or values have the same package and name. */
+export function sameName(one: Qualified, other: Qualified): boolean {
+  return one.package === other.package && one.name === other.name;
+}
+
+export function isSameConstant(one: Type, other: Type): boolean {
+  return one.tag === "constant" && other.tag === "constant" && sameName(one, other);
+}
+
+/** Pairs type parameters with their arguments, as far as both go. */
+export function argumentsByName(
+  params: readonly { readonly name: string }[],
+  args: readonly Type[],
+): ReadonlyMap<string, Type> {
+  return new Map(params.flatMap(({ name }, at) => (args[at] ? [[name, args[at]]] : [])));
 }

@@ -1,4 +1,5 @@
-import type { CorePattern, Expr, Guard } from "../../tree/core.ts";
+import type { CorePattern, Expr, ExprOf, Guard } from "../../tree/core.ts";
+import { withoutTypes } from "../../tree/expr-children.ts";
 import type { Type } from "../../tree/type.ts";
 import { predef } from "../../tree/type.ts";
 import { qualified, typeKey } from "../declared-types.ts";
@@ -9,7 +10,7 @@ import { builtIn } from "./lower-arithmetic.ts";
 import type { Binder, PatternReader } from "./lower-pattern.ts";
 import { lowerPattern } from "./lower-pattern.ts";
 import type { Definition, Frame, Lowering } from "./lowering.ts";
-import { bare, createFrame, definitionOf, depthMax, globalOf, renamed } from "./lowering.ts";
+import { createFrame, definitionOf, depthMax, globalOf, renamed } from "./lowering.ts";
 import { alternativesOf } from "./pattern-alternatives.ts";
 import type { Known } from "./symbol.ts";
 import { asBool, asInt, asOrder, bool, freshPlace, int, place, unknownFact } from "./symbol.ts";
@@ -66,8 +67,6 @@ function lowerNew(lowering: Lowering, frame: Frame, expr: Expr): Known {
       return exprPlace(frame, expr);
   }
 }
-
-type ExprOf<Tag extends Expr["tag"]> = Extract<Expr, { readonly tag: Tag }>;
 
 function lowerLocal(lowering: Lowering, frame: Frame, local: ExprOf<"local">): Known {
   const known = valueOfLocal(lowering, frame, local);
@@ -147,7 +146,7 @@ function lowerApply(
   frame: Frame,
   { fn, args }: ExprOf<"apply">,
 ): Known | undefined {
-  const called = bare(fn);
+  const called = withoutTypes(fn);
   const given = (): readonly Known[] => args.map((arg) => lower(lowering, frame, arg));
   if (called.tag === "constructor") return { tag: "data", ref: called.ref, args: given() };
   if (called.tag !== "global") return undefined;

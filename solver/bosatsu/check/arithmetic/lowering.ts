@@ -1,5 +1,6 @@
 import type { CheckedPackage } from "../../tree/checked.ts";
-import type { CorePattern, Expr, LocalId } from "../../tree/core.ts";
+import type { CorePattern, Expr, ExprOf, LocalId } from "../../tree/core.ts";
+import { withoutTypes } from "../../tree/expr-children.ts";
 import type { DeclaredTypes } from "../declared-types.ts";
 import { qualified } from "../declared-types.ts";
 import type { Formula } from "./formula.ts";
@@ -70,13 +71,13 @@ export function refill({ budget }: Lowering): void {
 
 // Definitions
 
-type Mention = Extract<Expr, { readonly tag: "global" }>;
+type Mention = ExprOf<"global">;
 
 export type Definition = {
   readonly name: string;
   readonly checked: CheckedPackage;
   readonly value: Expr;
-  readonly lambda: Extract<Expr, { readonly tag: "lambda" }> | undefined;
+  readonly lambda: ExprOf<"lambda"> | undefined;
 };
 
 /** Follows aliases such as `operator - = sub` to the original name. */
@@ -114,15 +115,7 @@ function findDefinition(
   const top = checked?.resolved.values.find((it) => it.name === name);
   if (checked === undefined || top?.tag !== "value" || top.recursive || top.broken)
     return undefined;
-  const value = bare(top.value);
+  const value = withoutTypes(top.value);
   const lambda = value.tag === "lambda" ? value : undefined;
   return { name: qualified(owner, name), checked, value, lambda };
-}
-
-export function bare(expr: Expr): Expr {
-  let inner = expr;
-  while (inner.tag === "generic" || inner.tag === "annotate") {
-    inner = inner.tag === "generic" ? inner.body : inner.value;
-  }
-  return inner;
 }

@@ -1,6 +1,6 @@
 import type { CorePattern, Expr, Guard, LocalId } from "../../tree/core.ts";
 import { expressionsIn } from "../../tree/expr-children.ts";
-import { localsOf } from "../pattern-locals.ts";
+import { localsOf } from "../../tree/pattern-children.ts";
 
 /** Where a local gets its value. Parameters have no site. */
 export type Site =

@@ -3,6 +3,7 @@ import type { ResolvedExport, ResolvedPackage } from "../../tree/core.ts";
 import type { Problem } from "../../tree/problem.ts";
 import type { Type } from "../../tree/type.ts";
 import { predef } from "../../tree/type.ts";
+import { constantsIn } from "../../tree/type-leaves.ts";
 import { qualified } from "../declared-types.ts";
 
 /**
@@ -35,20 +36,6 @@ function typesShown(
   return body.constructors.flatMap(({ fields }) => fields.map(({ type }) => type));
 }
 
-type Constant = Extract<Type, { readonly tag: "constant" }>;
-
-function constantsIn(types: readonly Type[]): readonly Constant[] {
-  const found: Constant[] = [];
-  const open = [...types];
-  for (let type = open.pop(); type !== undefined; type = open.pop()) {
-    if (type.tag === "constant") found.push(type);
-    else if (type.tag === "apply") open.push(type.argument, type.fn);
-    else if (type.tag === "forall" || type.tag === "exists") open.push(type.body);
-    else if (type.tag === "meta" && type.meta.solution !== undefined) open.push(type.meta.solution);
-  }
-  return found;
-}
-
 /**
  * Reports exported values and aliases that mention a private type. A field of an exported constructor
  * may have one: importers can pass such a value on, but cannot take it apart.
@@ -62,7 +49,9 @@ function privateTypes(resolved: ResolvedPackage, shown: readonly Shown[]): reado
   );
   return shown.flatMap(({ item, types }) => {
     if (item.tag === "type" && constructors.has(item.name)) return [];
-    const local = constantsIn(types).filter((it) => it.package === own && declared.has(it.name));
+    const local = types
+      .flatMap(constantsIn)
+      .filter((it) => it.package === own && declared.has(it.name));
     const hidden = new Set(local.map(({ name }) => name).filter((name) => !visible.has(name)));
     return [...hidden].map((type) => {
       const { region } = item;
@@ -80,7 +69,7 @@ function exposes(resolved: ResolvedPackage, shown: readonly Shown[]): readonly P
   const { path, name: own, headerRegion } = resolved;
   const causes = new Map<string, Set<string>>();
   for (const { item, types } of shown) {
-    for (const constant of constantsIn(types)) {
+    for (const constant of types.flatMap(constantsIn)) {
       if (constant.package === own || constant.package === predef) continue;
       const exports = causes.get(constant.package) ?? new Set();
       causes.set(constant.package, exports.add(exportText(item)));
@@ -114,5 +103,5 @@ function unusedImports(checked: CheckedPackage): readonly Problem[] {
 
 function inferredTypes({ valueTypes, exprTypes }: CheckedPackage): ReadonlySet<string> {
   const types = new Set([...valueTypes.values(), ...exprTypes.values()]);
-  return new Set(constantsIn([...types]).map((it) => qualified(it.package, it.name)));
+  return new Set([...types].flatMap(constantsIn).map((it) => qualified(it.package, it.name)));
 }

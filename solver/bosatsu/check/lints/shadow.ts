@@ -1,11 +1,12 @@
 import type { CheckedPackage } from "../../tree/checked.ts";
-import type { CoreBranch, CorePattern, Expr, Guard, Local } from "../../tree/core.ts";
+import type { CoreBranch, CorePattern, Expr, ExprOf, Guard, Local } from "../../tree/core.ts";
+import { childrenOf } from "../../tree/expr-children.ts";
+import { localsOf } from "../../tree/pattern-children.ts";
 import type { Problem } from "../../tree/problem.ts";
 import type { Region } from "../../tree/source.ts";
 import type { Type } from "../../tree/type.ts";
 import type { Walk } from "../deep-walk.ts";
 import { runWalk } from "../deep-walk.ts";
-import { localsOf } from "../pattern-locals.ts";
 import { sameType } from "../types/same-type.ts";
 
 type Known = { readonly type: Type; readonly region: Region };
@@ -29,24 +30,6 @@ export function checkShadows(checked: CheckedPackage): readonly Problem[] {
 
 function* visit(context: Context, expr: Expr, scope: Scope): Walk {
   switch (expr.tag) {
-    case "local":
-    case "global":
-    case "constructor":
-    case "literal":
-      return;
-    case "annotate":
-      yield visit(context, expr.value, scope);
-      return;
-    case "generic":
-      yield visit(context, expr.body, scope);
-      return;
-    case "apply":
-      yield visit(context, expr.fn, scope);
-      for (const arg of expr.args) yield visit(context, arg, scope);
-      return;
-    case "list":
-      for (const { value } of expr.items) yield visit(context, value, scope);
-      return;
     case "lambda":
       yield visitFunction(context, expr);
       return;
@@ -57,10 +40,10 @@ function* visit(context: Context, expr: Expr, scope: Scope): Walk {
       yield visit(context, expr.scrutinee, scope);
       for (const branch of expr.branches) yield visitBranch(context, branch, scope);
       return;
+    default:
+      for (const child of childrenOf(expr)) yield visit(context, child, scope);
   }
 }
-
-type ExprOf<Tag extends Expr["tag"]> = Extract<Expr, { readonly tag: Tag }>;
 
 /** Visits a function with an empty scope: it may shadow outer names at any type. */
 function* visitFunction(context: Context, { params, body, region }: ExprOf<"lambda">): Walk {

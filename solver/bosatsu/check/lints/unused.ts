@@ -1,8 +1,8 @@
-import type { CoreBranch, Expr, Guard, Local, LocalId, ResolvedPackage } from "../../tree/core.ts";
+import type { CoreBranch, Expr, ExprOf, Local, LocalId, ResolvedPackage } from "../../tree/core.ts";
 import { expressionsIn } from "../../tree/expr-children.ts";
+import { localsOf, patternsOf } from "../../tree/pattern-children.ts";
 import type { Problem } from "../../tree/problem.ts";
 import type { Region } from "../../tree/source.ts";
-import { localsOf } from "../pattern-locals.ts";
 
 type Bound = {
   readonly local: Local;
@@ -27,7 +27,7 @@ function unusedIn(root: Expr): readonly Bound[] {
   const uses = usesIn(root);
   const unused = boundIn(root).filter(({ local, within }) => {
     if (local.name.startsWith("_")) return false;
-    const own = within === undefined ? 0 : countUses(within, local.id);
+    const own = within === undefined ? 0 : (usesIn(within).get(local.id) ?? 0);
     return (uses.get(local.id) ?? 0) === own;
   });
   return unused.toSorted((left, right) => left.local.region.start - right.local.region.start);
@@ -44,15 +44,9 @@ function usesIn(root: Expr): ReadonlyMap<LocalId, number> {
 }
 
 /** Recognizes the generated match of a parameter against its pattern, which does not count as a use. */
-function isMadeUp({ origin, scrutinee, branches }: Extract<Expr, { tag: "match" }>): boolean {
+function isMadeUp({ origin, scrutinee, branches }: ExprOf<"match">): boolean {
   if (origin !== "parameter" && origin !== "bind" && origin !== "for") return false;
   return scrutinee.tag === "local" && scrutinee.region === branches[0]?.pattern.region;
-}
-
-function countUses(root: Expr, id: LocalId): number {
-  let count = 0;
-  for (const expr of expressionsIn(root)) if (expr.tag === "local" && expr.id === id) count += 1;
-  return count;
 }
 
 function boundIn(root: Expr): readonly Bound[] {
@@ -65,27 +59,22 @@ function boundIn(root: Expr): readonly Bound[] {
   return bound;
 }
 
-function parameters({ params }: Extract<Expr, { tag: "lambda" }>): readonly Bound[] {
+function parameters({ params }: ExprOf<"lambda">): readonly Bound[] {
   return params.map(({ local }) => {
     return { local, what: "parameter", region: local.region, within: undefined };
   });
 }
 
-function bindings(block: Extract<Expr, { tag: "block" }>): readonly Bound[] {
+function bindings(block: ExprOf<"block">): readonly Bound[] {
   return block.bindings.map(({ local, value, recursive, def, region }) => {
     const within = recursive ? value : undefined;
     return { local, what: def ? "def" : "binding", region, within };
   });
 }
 
-function branchNames({ pattern, guard }: CoreBranch): readonly Bound[] {
-  const locals = [...localsOf(pattern), ...guardLocals(guard)];
+function branchNames(branch: CoreBranch): readonly Bound[] {
+  const locals = patternsOf(branch).flatMap(localsOf);
   return locals.map((local) => {
     return { local, what: "pattern", region: local.region, within: undefined } as const;
   });
-}
-
-function guardLocals(guard: Guard | undefined): readonly Local[] {
-  if (guard?.tag !== "matches") return [];
-  return [...localsOf(guard.pattern), ...guardLocals(guard.guard)];
 }

@@ -1,9 +1,10 @@
-import type { CorePattern, Expr, LocalId } from "../../tree/core.ts";
+import type { CorePattern, Expr, ExprOf, LocalId } from "../../tree/core.ts";
+import { withoutTypes } from "../../tree/expr-children.ts";
 import type { Type } from "../../tree/type.ts";
-import { asFunction, unapply } from "../../tree/type.ts";
+import { asFunction, isSameConstant, unapply } from "../../tree/type.ts";
 import type { DeclaredTypes } from "../declared-types.ts";
 import type { Size } from "./structural.ts";
-import { isThunkOf, isUnit, withoutTypes } from "./structural.ts";
+import { isThunkOf, isUnit } from "./structural.ts";
 
 /**
  * A second termination order, for types that contain functions. It compares the stage at which a value
@@ -25,9 +26,7 @@ export function noStages(): Stages {
 
 /** Tells whether a type has the same head as the recursion's target. */
 function isOwn(type: Type, target: Type | undefined): boolean {
-  const [head, wanted] = [unapply(type).head, target && unapply(target).head];
-  if (head.tag !== "constant" || wanted?.tag !== "constant") return false;
-  return head.package === wanted.package && head.name === wanted.name;
+  return target !== undefined && isSameConstant(unapply(type).head, unapply(target).head);
 }
 
 /** Learns the stages of a pattern's names, for a value of the target's own type. */
@@ -96,7 +95,7 @@ export function stageOf(stages: Stages, target: Type | undefined, expr: Expr): S
   return isThunkOf(fn.params) && isOwn(fn.result, target) ? "smaller" : undefined;
 }
 
-type Apply = Extract<Expr, { readonly tag: "apply" }>;
+type Apply = ExprOf<"apply">;
 
 /** Returns the declared type of what is called, when that is a function found in a field. */
 function fieldFunction(stages: Stages, { fn }: Apply): ReturnType<typeof asFunction> {

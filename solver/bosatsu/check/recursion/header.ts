@@ -1,13 +1,13 @@
-import type { CorePattern, Expr, LocalId } from "../../tree/core.ts";
+import type { CorePattern, Expr, ExprOf, LocalId } from "../../tree/core.ts";
+import { withoutTypes } from "../../tree/expr-children.ts";
 import type { RecurForm } from "../../tree/problem-check.ts";
 import { predef } from "../../tree/type.ts";
 import { isIntType } from "../arithmetic/lower.ts";
 import { noStages } from "./continuation.ts";
 import type { Definition, Recursion, RecursionContext, Scope, Target } from "./scope.ts";
 import { innermost } from "./scope.ts";
-import { withoutTypes } from "./structural.ts";
 
-type Match = Extract<Expr, { readonly tag: "match" }>;
+type Match = ExprOf<"match">;
 
 /**
  * Checks the header of a `recur` or `loop` and registers it with its def. Returns `undefined` after a

@@ -1,4 +1,4 @@
-import type { Expr } from "../../tree/core.ts";
+import type { Expr, ExprOf } from "../../tree/core.ts";
 import { expressionsIn } from "../../tree/expr-children.ts";
 import { predef } from "../../tree/type.ts";
 import type { Formula } from "../arithmetic/formula.ts";
@@ -13,7 +13,7 @@ import { asInt } from "../arithmetic/symbol.ts";
 
 /** A branch of a match, or its guard, on the path to a recursive call. */
 export type PathStep = {
-  readonly match: Extract<Expr, { readonly tag: "match" }>;
+  readonly match: ExprOf<"match">;
   readonly branch: number;
   readonly inGuard: boolean;
 };

@@ -1,5 +1,6 @@
 import type { CheckedPackage } from "../../tree/checked.ts";
 import type { ConstructorRef, Expr, LocalId, Parameter } from "../../tree/core.ts";
+import { withoutTypes } from "../../tree/expr-children.ts";
 import type { ProblemData } from "../../tree/problem.ts";
 import type { RecurForm } from "../../tree/problem-check.ts";
 import type { Region } from "../../tree/source.ts";
@@ -9,7 +10,6 @@ import type { DeclaredTypes } from "../declared-types.ts";
 import type { Stages } from "./continuation.ts";
 import type { PathStep } from "./int-recursion.ts";
 import type { Size, SizeQuestion } from "./structural.ts";
-import { withoutTypes } from "./structural.ts";
 import type { Trusted } from "./trusted.ts";
 
 // The state that the termination check carries through a def's body.

@@ -1,5 +1,6 @@
 import type { CheckedPackage } from "../../tree/checked.ts";
-import type { ConstructorRef, CorePattern, Expr, LocalId } from "../../tree/core.ts";
+import type { ConstructorRef, CorePattern, Expr, ExprOf, LocalId } from "../../tree/core.ts";
+import { withoutTypes } from "../../tree/expr-children.ts";
 import type { Type } from "../../tree/type.ts";
 import { asFunction, predef, unapply } from "../../tree/type.ts";
 import type { DeclaredTypes } from "../declared-types.ts";
@@ -42,15 +43,7 @@ export function sizeOf(question: SizeQuestion, expr: Expr): Size | undefined {
 
 const emptyList: ConstructorRef = { package: predef, name: "EmptyList" };
 
-export function withoutTypes(expr: Expr): Expr {
-  let inner = expr;
-  while (inner.tag === "annotate" || inner.tag === "generic") {
-    inner = inner.tag === "annotate" ? inner.value : inner.body;
-  }
-  return inner;
-}
-
-type Apply = Extract<Expr, { readonly tag: "apply" }>;
+type Apply = ExprOf<"apply">;
 
 function sizeOfCall(question: SizeQuestion, { fn, args }: Apply): Size | undefined {
   const called = withoutTypes(fn);

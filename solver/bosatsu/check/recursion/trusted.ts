@@ -1,8 +1,8 @@
 import type { CheckedPackage } from "../../tree/checked.ts";
 import type { Expr } from "../../tree/core.ts";
+import { withoutTypes } from "../../tree/expr-children.ts";
 import type { Type } from "../../tree/type.ts";
 import { asFunction, unapply } from "../../tree/type.ts";
-import { withoutTypes } from "./structural.ts";
 
 /**
  * Library functions that the termination check trusts to return only what a delayed value holds. They

@@ -2,14 +2,16 @@ import type {
   CoreBranch,
   CorePattern,
   Expr,
+  ExprOf,
   Guard,
   Local,
   LocalId,
   Parameter,
 } from "../../tree/core.ts";
-import { predef } from "../../tree/type.ts";
+import { withoutTypes } from "../../tree/expr-children.ts";
+import { localsOf } from "../../tree/pattern-children.ts";
+import { predef, sameName } from "../../tree/type.ts";
 import type { Walk } from "../deep-walk.ts";
-import { localsOf } from "../pattern-locals.ts";
 import { judgeCall, judgeMention } from "./call.ts";
 import { concludeDefinition } from "./conclusion.ts";
 import { continuations, learnStages, stageOf } from "./continuation.ts";
@@ -17,9 +19,7 @@ import { enterRecursion, targetColumns } from "./header.ts";
 import type { Definition, Recursion, RecursionContext, Scope, Self, Target } from "./scope.ts";
 import { innermost, mentioned, sizeQuestion } from "./scope.ts";
 import type { Size, SizeQuestion } from "./structural.ts";
-import { caseAsked, commonCase, commonSizes, sizeOf, sizesIn, withoutTypes } from "./structural.ts";
-
-type ExprOf<Tag extends Expr["tag"]> = Extract<Expr, { readonly tag: Tag }>;
+import { caseAsked, commonCase, commonSizes, sizeOf, sizesIn } from "./structural.ts";
 
 /**
  * Walks an expression for the termination check: judges recursive calls, and records the sizes of
@@ -35,10 +35,8 @@ export function* visit(context: RecursionContext, expr: Expr, scope: Scope): Wal
     case "literal":
       return;
     case "annotate":
-      yield visit(context, expr.value, scope);
-      return;
     case "generic":
-      yield visit(context, expr.body, scope);
+      yield visit(context, withoutTypes(expr), scope);
       return;
     case "lambda":
       checkShadows(
@@ -300,9 +298,7 @@ function tupleParts(
   if (made.tag !== "apply" || pattern.tag !== "constructor") return [];
   const { ref } = pattern;
   const fn = withoutTypes(made.fn);
-  if (fn.tag !== "constructor" || fn.ref.name !== ref.name || fn.ref.package !== ref.package) {
-    return [];
-  }
+  if (fn.tag !== "constructor" || !sameName(fn.ref, ref)) return [];
   if (ref.package !== predef || !ref.name.startsWith("Tuple")) return [];
   return made.args.flatMap((arg, at) => {
     const part = pattern.args[at];

@@ -1,30 +1,16 @@
 import type { CoreListItem, CorePattern, CoreStringPart } from "../../tree/core.ts";
+import { innerPatterns } from "../../tree/pattern-children.ts";
 import type { Region } from "../../tree/source.ts";
 
 /** Two globs with nothing between them: where one would end is arbitrary. */
 export type GlobsSideBySide = { readonly of: "list" | "string"; readonly at: Region };
 
 export function globsSideBySide(pattern: CorePattern): readonly GlobsSideBySide[] {
-  switch (pattern.tag) {
-    case "wildcard":
-    case "bind":
-    case "literal":
-      return [];
-    case "as":
-    case "annotated":
-      return globsSideBySide(pattern.pattern);
-    case "constructor":
-      return pattern.args.flatMap(globsSideBySide);
-    case "union":
-      return pattern.alternatives.flatMap(globsSideBySide);
-    case "string":
-      return stringGlobs(pattern.parts).map((at) => ({ of: "string", at }));
-    case "list": {
-      const own = listGlobs(pattern.items).map((at) => ({ of: "list" as const, at }));
-      const inner = pattern.items.map((it) => (it.tag === "item" ? it.pattern : undefined));
-      return [...own, ...inner.flatMap((it) => (it === undefined ? [] : globsSideBySide(it)))];
-    }
-  }
+  if (pattern.tag === "string")
+    return stringGlobs(pattern.parts).map((at) => ({ of: "string", at }));
+  const own = pattern.tag === "list" ? listGlobs(pattern.items) : [];
+  const inner = innerPatterns(pattern).flatMap(globsSideBySide);
+  return [...own.map((at) => ({ of: "list" as const, at })), ...inner];
 }
 
 function stringGlobs(parts: readonly CoreStringPart[]): readonly Region[] {

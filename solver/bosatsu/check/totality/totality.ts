@@ -1,6 +1,7 @@
 import type { CheckedPackage } from "../../tree/checked.ts";
-import type { CoreBranch, CorePattern, Expr, Guard } from "../../tree/core.ts";
+import type { CoreBranch, CorePattern, ExprOf, Guard } from "../../tree/core.ts";
 import { expressionsIn } from "../../tree/expr-children.ts";
+import { patternsOf } from "../../tree/pattern-children.ts";
 import type { Problem, ProblemData } from "../../tree/problem.ts";
 import type { Region } from "../../tree/source.ts";
 import { predef } from "../../tree/type.ts";
@@ -16,7 +17,7 @@ import { createSpaces, spaceOf } from "./space.ts";
 import type { Answer, Question } from "./usefulness.ts";
 import { findLeft } from "./usefulness.ts";
 
-type Match = Extract<Expr, { readonly tag: "match" }>;
+type Match = ExprOf<"match">;
 
 type Context = {
   readonly checked: CheckedPackage;
@@ -50,11 +51,7 @@ export function checkTotality(
 }
 
 function checkMatch(context: Context, match: Match): void {
-  const invalid = match.branches.flatMap((branch) => [
-    ...globsSideBySide(branch.pattern),
-    ...guardPatterns(branch.guard).flatMap(globsSideBySide),
-  ]);
-  const [first] = invalid;
+  const [first] = match.branches.flatMap(patternsOf).flatMap(globsSideBySide);
   if (first !== undefined) {
     context.report(match.region, { code: "InvalidPattern", of: first.of, at: first.at });
     return;
@@ -63,11 +60,6 @@ function checkMatch(context: Context, match: Match): void {
   checkMissing(context, coverage);
   if (asksWhatIsSure(coverage)) context.report(match.region, { code: "MatchesAlwaysTrue" });
   else checkReachable(context, coverage);
-}
-
-function guardPatterns(guard: Guard | undefined): readonly CorePattern[] {
-  if (guard?.tag !== "matches") return [];
-  return [guard.pattern, ...guardPatterns(guard.guard)];
 }
 
 type Covered = { readonly branch: CoreBranch; readonly space: Space; readonly sure: boolean };

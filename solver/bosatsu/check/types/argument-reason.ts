@@ -1,9 +1,9 @@
-import type { Expr } from "../../tree/core.ts";
+import type { ExprOf } from "../../tree/core.ts";
 import type { Because, FormPart } from "../../tree/problem-type.ts";
 import type { Region } from "../../tree/source.ts";
 import { nameIn } from "./infer-name.ts";
 
-type Call = Extract<Expr, { readonly tag: "apply" }>;
+type Call = ExprOf<"apply">;
 
 /**
  * Returns why an argument must have its type, for messages. A desugared call is described by its source

@@ -143,7 +143,7 @@ function keepTypes<Node>(
   into: Map<Node, Type>,
 ): void {
   for (const [node, type] of from) {
-    for (const { meta } of freeParts(type).metas) {
+    for (const meta of freeParts(type).metas) {
       setSolution(solver, meta, { tag: "variable", name: freshName(solver, "") });
     }
     into.set(node, zonk(type));

@@ -1,9 +1,8 @@
 import type { KindedType } from "../../tree/checked.ts";
 import type { ConstructorDeclaration, ConstructorRef } from "../../tree/core.ts";
 import type { BoundVariable, Type } from "../../tree/type.ts";
-import { applyType, constant, functionType, star, unitType } from "../../tree/type.ts";
+import { applyType, constant, functionType, quantify, star, unitType } from "../../tree/type.ts";
 import type { ConstructorSignature } from "./inference.ts";
-import { quantify } from "./type-walk.ts";
 
 type TypesOf = (packageName: string) => ReadonlyMap<string, KindedType> | undefined;
 
@@ -44,7 +43,10 @@ function signaturesOf(
   return signatures;
 }
 
-function signatureOf(kinded: KindedType, declared: ConstructorDeclaration): ConstructorSignature {
+export function signatureOf(
+  kinded: KindedType,
+  declared: ConstructorDeclaration,
+): ConstructorSignature {
   const owner = constant(declared.typeName, declared.package);
   const params = kinded.params.map(({ name, kind }): BoundVariable => ({ name, kind }));
   const existentials = kinded.existentials.get(declared.name) ?? [];

@@ -3,13 +3,13 @@ import type { DeclaredParameter, ResolvedPackage, TypeDeclaration } from "../../
 import type { DeclarationFault, KindProblem } from "../../tree/problem-type.ts";
 import type { Region } from "../../tree/source.ts";
 import type { BoundVariable, Kind, Type, Variance } from "../../tree/type.ts";
-import { star } from "../../tree/type.ts";
+import { functionArity, star } from "../../tree/type.ts";
+import { constantsIn } from "../../tree/type-leaves.ts";
 import { kindOfFunction, kindOfParameters } from "./kind.ts";
 import type { Shape, ShapeScope } from "./shape.ts";
-import { knownShape, shapeOf, shapeOfKind, unknownShape, useAsValue } from "./shape.ts";
-import { functionArity } from "./type-walk.ts";
+import { kindOfShape, shapeOf, unknownShape, useAsValue } from "./shape.ts";
 import type { OpenKind, OpenParameter, Subject } from "./variance.ts";
-import { closedKind, declaredKind, openKind, solveVariances } from "./variance.ts";
+import { closedKind, openKind, solveVariances } from "./variance.ts";
 
 export type KindLookup = (packageName: string, name: string) => Kind | undefined;
 
@@ -40,7 +40,9 @@ export function kindDeclarations(
     const { kinded, fault } = kindDeclaration(declaration, kindOfConstant);
     known.set(declaration.name, kinded);
     if (fault === undefined) continue;
-    const blameless = mentions(declaration, failed, name);
+    const blameless = groupsOf(declaration)
+      .flatMap(({ fields }) => fields.flatMap(constantsIn))
+      .some((it) => it.package === name && failed.has(it.name));
     failed.add(declaration.name);
     if (blameless) continue;
     const problem: KindProblem = {
@@ -71,7 +73,7 @@ function kindDeclaration(
       constants: (packageName, name) =>
         packageName === declaration.package && name === declaration.name
           ? selfShape(declaration, shapes)
-          : shapeOfKind(kindOfConstant(packageName, name)),
+          : kindOfConstant(packageName, name),
       variables: withHidden(shapes, hidden[index]),
       faults,
     };
@@ -129,7 +131,7 @@ function useField(scope: ShapeScope, { body }: TypeDeclaration, field: Type): vo
 }
 
 function declaredShape({ kind }: DeclaredParameter): Shape {
-  return kind === undefined ? unknownShape() : shapeOfKind(kind);
+  return kind ?? unknownShape();
 }
 
 function selfShape({ params }: TypeDeclaration, shapes: ReadonlyMap<string, Shape>): Shape {
@@ -155,7 +157,7 @@ function declaredVariance({ variance, kind }: DeclaredParameter): Variance | und
 }
 
 function kindFor({ kind }: DeclaredParameter, shape: Shape | undefined): OpenKind {
-  return kind === undefined ? openKind(knownShape(shape ?? star)) : declaredKind(kind);
+  return openKind(kind ?? kindOfShape(shape ?? star), kind !== undefined);
 }
 
 /** Returns the kind of an external type, whose parameters are invariant unless declared otherwise. */
@@ -183,32 +185,4 @@ function kindedType(declaration: TypeDeclaration, { params, groups }: Subject): 
     params: params.map(({ name, variance, kind }) => ({ name, variance, kind: closedKind(kind) })),
     existentials: new Map(existentials),
   };
-}
-
-function mentions(
-  declaration: TypeDeclaration,
-  names: ReadonlySet<string>,
-  packageName: string,
-): boolean {
-  return groupsOf(declaration).some(({ fields }) =>
-    fields.some((field) => hasConstant(field, names, packageName)),
-  );
-}
-
-function hasConstant(type: Type, names: ReadonlySet<string>, packageName: string): boolean {
-  switch (type.tag) {
-    case "constant":
-      return type.package === packageName && names.has(type.name);
-    case "apply":
-      return (
-        hasConstant(type.fn, names, packageName) || hasConstant(type.argument, names, packageName)
-      );
-    case "forall":
-    case "exists":
-      return hasConstant(type.body, names, packageName);
-    case "variable":
-    case "skolem":
-    case "meta":
-      return false;
-  }
 }

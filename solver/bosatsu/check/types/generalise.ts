@@ -1,8 +1,8 @@
 import type { BoundVariable, Type } from "../../tree/type.ts";
+import { type Kind, quantify, unapply } from "../../tree/type.ts";
 import type { Solver } from "./solver.ts";
 import { freshName, levelOfSkolem, lowerLevel, setSolution } from "./solver.ts";
-import type { Skolem } from "./type-walk.ts";
-import { freeParts, quantify, replaceSkolems } from "./type-walk.ts";
+import { abstractOver, freeParts } from "./type-walk.ts";
 
 /**
  * Returns the most general type of an expression that was inferred in a scope just closed. Its unsolved
@@ -11,18 +11,27 @@ import { freeParts, quantify, replaceSkolems } from "./type-walk.ts";
 export function generalise(solver: Solver, type: Type): Type {
   const free = freeParts(type);
   const open: BoundVariable[] = [];
-  for (const { meta } of free.metas) {
+  for (const meta of free.metas) {
     if (meta.level <= solver.level) continue;
     const name = freshName(solver, "");
     setSolution(solver, meta, { tag: "variable", name });
     open.push({ name, kind: meta.kind });
   }
   const local = free.skolems.filter((it) => levelOfSkolem(solver, it) > solver.level);
-  const named = nameSkolems(solver, local);
-  const signature = named.filter(({ skolem }) => !skolem.existential);
-  const hidden = named.filter(({ skolem }) => skolem.existential);
-  const body = quantify("exists", boundBy(hidden), replaced(type, named));
-  return quantify("forall", [...boundBy(signature), ...open], body);
+  const signature = variablesFor(
+    solver,
+    local.filter((it) => !it.existential),
+  );
+  const hidden = variablesFor(
+    solver,
+    local.filter((it) => it.existential),
+  );
+  const body = abstractOver(type, new Map([...signature, ...hidden]));
+  return quantify(
+    "forall",
+    [...signature.values(), ...open],
+    quantify("exists", [...hidden.values()], body),
+  );
 }
 
 /**
@@ -31,28 +40,26 @@ export function generalise(solver: Solver, type: Type): Type {
  */
 export function closeScope(solver: Solver, type: Type): Type {
   const free = freeParts(type);
-  for (const { meta } of free.metas) lowerLevel(solver, meta, solver.level);
+  for (const meta of free.metas) lowerLevel(solver, meta, solver.level);
   const local = free.skolems.filter((it) => levelOfSkolem(solver, it) > solver.level);
-  const named = nameSkolems(solver, local);
-  return quantify("exists", boundBy(named), replaced(type, named));
+  const hidden = variablesFor(solver, local);
+  return quantify("exists", [...hidden.values()], abstractOver(type, hidden));
 }
 
-type Named = { readonly skolem: Skolem; readonly bound: BoundVariable };
-
-function nameSkolems(solver: Solver, skolems: readonly Skolem[]): readonly Named[] {
-  return skolems.map((skolem) => ({
-    skolem,
-    bound: { name: freshName(solver, skolem.name), kind: skolem.kind },
-  }));
+/** Generalises over every meta and skolem, for a value such as `[]` that holds nothing of those types. */
+export function generaliseEmpty(solver: Solver, type: Type): Type {
+  if (unapply(type).head.tag !== "constant") return type;
+  const { metas, skolems } = freeParts(type);
+  const variables = variablesFor(solver, [...skolems, ...metas]);
+  return quantify("forall", [...variables.values()], abstractOver(type, variables));
 }
 
-function boundBy(named: readonly Named[]): readonly BoundVariable[] {
-  return named.map(({ bound }) => bound);
-}
-
-function replaced(type: Type, named: readonly Named[]): Type {
-  const replacements = named.map(
-    ({ skolem, bound }) => [skolem.id, { tag: "variable", name: bound.name } as const] as const,
+/** Returns a fresh variable for each skolem or meta, by its id. */
+function variablesFor(
+  solver: Solver,
+  parts: readonly { readonly id: number; readonly kind: Kind; readonly name?: string }[],
+): ReadonlyMap<number, BoundVariable> {
+  return new Map(
+    parts.map(({ id, kind, name = "" }) => [id, { name: freshName(solver, name), kind }]),
   );
-  return replaceSkolems(type, new Map(replacements));
 }

@@ -1,7 +1,15 @@
-import type { Expr } from "../../tree/core.ts";
+import type { Expr, ExprOf } from "../../tree/core.ts";
 import type { TypeProblem } from "../../tree/problem-type.ts";
 import type { BoundVariable, Type } from "../../tree/type.ts";
-import { arityMax, functionType } from "../../tree/type.ts";
+import {
+  argumentsByName,
+  arityMax,
+  asFunction,
+  type FunctionParts,
+  functionType,
+  prune,
+  type Quantified,
+} from "../../tree/type.ts";
 import { becauseOfArgument } from "./argument-reason.ts";
 import { generalise } from "./generalise.ts";
 import { isName, nameIn, typeOfName } from "./infer-name.ts";
@@ -16,15 +24,14 @@ import type { Solver } from "./solver.ts";
 import { freshName, inScope, newMeta } from "./solver.ts";
 import type { Step, Then } from "./step.ts";
 import { askType, done } from "./step.ts";
-import type { FunctionParts, Quantified } from "./type-walk.ts";
-import { functionParts, prune, substitute } from "./type-walk.ts";
+import { substitute } from "./type-walk.ts";
 
 /**
  * Three ways to type a call, in this order. The first two look at types alone, so that a type
  * variable may stand for a polymorphic type; the third is the ordinary rule.
  */
 
-export type Call = Extract<Expr, { readonly tag: "apply" }>;
+export type Call = ExprOf<"apply">;
 
 export function inferApply(inference: Inference, call: Call): Step {
   const found = (type: Type) =>
@@ -59,7 +66,7 @@ type Scheme = {
 function schemeOf(inference: Inference, { fn, args }: Call): Scheme | undefined {
   const type = knownType(inference, fn);
   if (type?.tag !== "forall") return undefined;
-  const parts = functionParts(type.body);
+  const parts = asFunction(type.body);
   if (parts === undefined || parts.params.length !== args.length) return undefined;
   const result = prune(parts.result);
   if (result.tag !== "forall") return { vars: type.vars, ...parts };
@@ -70,11 +77,8 @@ function schemeOf(inference: Inference, { fn, args }: Call): Scheme | undefined 
 /** Gives the variables of a quantifier new names, for when it joins another one. */
 function renameVariables(solver: Solver, { vars, body }: Quantified): Quantified {
   const renamed = vars.map((bound) => ({ ...bound, name: freshName(solver, bound.name) }));
-  const pairs = vars.map(({ name }, index): readonly [string, Type] => [
-    name,
-    { tag: "variable", name: renamed[index]?.name ?? name },
-  ]);
-  return { tag: "forall", vars: renamed, body: substitute(body, new Map(pairs)) };
+  const variables = renamed.map(({ name }): Type => ({ tag: "variable", name }));
+  return { tag: "forall", vars: renamed, body: substitute(body, argumentsByName(vars, variables)) };
 }
 
 /** Returns the polymorphic type of an expression that has one without inference. */
@@ -168,7 +172,7 @@ function general(inference: Inference, call: Call, then: Then): Step {
   const { solver } = inference;
   return askType(call.fn, (type) => {
     const fn = openHidden(solver, type);
-    const parts = functionParts(fn) ?? functionOf(inference, call, fn);
+    const parts = asFunction(fn) ?? functionOf(inference, call, fn);
     if (parts !== undefined && parts.params.length === call.args.length) {
       const { params, result } = parts;
       return askArguments(inference, { call, params, index: 0 }, () => then(result));

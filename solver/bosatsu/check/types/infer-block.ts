@@ -1,4 +1,4 @@
-import type { Binding, Expr } from "../../tree/core.ts";
+import type { Binding, Expr, ExprOf } from "../../tree/core.ts";
 import type { Because } from "../../tree/problem-type.ts";
 import type { Type } from "../../tree/type.ts";
 import { functionType } from "../../tree/type.ts";
@@ -10,7 +10,7 @@ import { newMeta } from "./solver.ts";
 import { substitute } from "./type-walk.ts";
 import { kindFault } from "./written-type.ts";
 
-type Block = Extract<Expr, { readonly tag: "block" }>;
+type Block = ExprOf<"block">;
 
 /** Types the bindings one after the other, so that a long block needs no deep stack. */
 export function bindAll(inference: Inference, { bindings }: Block): void {

@@ -1,7 +1,7 @@
-import type { Expr } from "../../tree/core.ts";
+import type { ExprOf } from "../../tree/core.ts";
 import type { TypeProblem } from "../../tree/problem-type.ts";
 import type { Type } from "../../tree/type.ts";
-import { functionType } from "../../tree/type.ts";
+import { asFunction, functionType } from "../../tree/type.ts";
 import { closeScope } from "./generalise.ts";
 import { askSigma } from "./infer-sigma.ts";
 import type { Expected, Inference } from "./inference.ts";
@@ -11,10 +11,9 @@ import { addProblem, useAs } from "./report.ts";
 import { enterScope, leaveScope, newMeta } from "./solver.ts";
 import type { Step, Then } from "./step.ts";
 import { askType, done } from "./step.ts";
-import { functionParts } from "./type-walk.ts";
 import { readType } from "./written-type.ts";
 
-type Lambda = Extract<Expr, { readonly tag: "lambda" }>;
+type Lambda = ExprOf<"lambda">;
 type Parameter = Lambda["params"][number];
 
 /** Infers the type of a lambda. Only an annotated parameter may be polymorphic. */
@@ -35,7 +34,7 @@ export function inferLambda(inference: Inference, lambda: Lambda, then: Then): S
 export function checkLambda(inference: Inference, lambda: Lambda, expected: Expected): Step {
   const { solver } = inference;
   const type = chooseWitness(solver, expected.type);
-  const parts = functionParts(type);
+  const parts = asFunction(type);
   if (parts === undefined) {
     return learnFunction(inference, lambda, { type, because: expected.because });
   }

@@ -1,7 +1,8 @@
-import type { Expr } from "../../tree/core.ts";
+import type { ExprOf } from "../../tree/core.ts";
 import type { Because } from "../../tree/problem-type.ts";
 import type { Type } from "../../tree/type.ts";
-import { applyType, constant } from "../../tree/type.ts";
+import { applyType, constant, prune, unapply } from "../../tree/type.ts";
+import { constantsIn } from "../../tree/type-leaves.ts";
 import { isName, typeOfName } from "./infer-name.ts";
 import { checkSigma } from "./infer-sigma.ts";
 import type { Expected, Inference } from "./inference.ts";
@@ -10,9 +11,9 @@ import { chooseWitness } from "./quantifiers.ts";
 import { placeUnknown, useAs } from "./report.ts";
 import { sameType } from "./same-type.ts";
 import { newMeta, noteConstant } from "./solver.ts";
-import { constantsIn, hasQuantifier, prune, spine } from "./type-walk.ts";
+import { hasQuantifier } from "./type-walk.ts";
 
-type List = Extract<Expr, { readonly tag: "list" }>;
+type List = ExprOf<"list">;
 
 const listConstant = constant("List");
 
@@ -40,7 +41,7 @@ export function checkList(inference: Inference, list: List, expected: Expected):
 }
 
 function itemOf(type: Type): Type | undefined {
-  const { head, args } = spine(type);
+  const { head, args } = unapply(type);
   return sameType(head, listConstant) ? args[0] : undefined;
 }
 

@@ -1,7 +1,7 @@
-import type { CoreBranch, Expr, Guard, MatchOrigin } from "../../tree/core.ts";
+import type { CoreBranch, ExprOf, Guard, MatchOrigin } from "../../tree/core.ts";
 import type { Because } from "../../tree/problem-type.ts";
 import type { Type } from "../../tree/type.ts";
-import { boolType } from "../../tree/type.ts";
+import { boolType, prune } from "../../tree/type.ts";
 import { closeScope } from "./generalise.ts";
 import { checkPattern } from "./infer-pattern.ts";
 import { inferSigma } from "./infer-sigma.ts";
@@ -13,9 +13,8 @@ import { attempt, enterScope, leaveScope, newMeta } from "./solver.ts";
 import type { Step, Then } from "./step.ts";
 import { askCheck, askType, done } from "./step.ts";
 import { subsume } from "./subsume.ts";
-import { prune } from "./type-walk.ts";
 
-type Match = Extract<Expr, { readonly tag: "match" }>;
+type Match = ExprOf<"match">;
 
 /** Infers the type of a match: the branch type that all other branches can be used as. */
 export function inferMatch(inference: Inference, match: Match, then: Then): Step {

@@ -1,4 +1,5 @@
-import type { Expr } from "../../tree/core.ts";
+import type { Expr, ExprOf } from "../../tree/core.ts";
+import { withoutTypes } from "../../tree/expr-children.ts";
 import { literalType } from "../../tree/literal-type.ts";
 import type { Type } from "../../tree/type.ts";
 import type { Inference } from "./inference.ts";
@@ -6,7 +7,7 @@ import { localType } from "./inference.ts";
 import { newMeta } from "./solver.ts";
 
 /** Expressions whose type needs no inference, as it is in scope: names and literals. */
-export type Name = Extract<Expr, { readonly tag: "local" | "global" | "constructor" | "literal" }>;
+export type Name = ExprOf<"local" | "global" | "constructor" | "literal">;
 
 export function isName(expr: Expr): expr is Name {
   return (
@@ -46,7 +47,7 @@ export function nameIn(expr: Expr): string | undefined {
       return expr.ref.name;
     case "annotate":
     case "generic":
-      return nameIn(expr.tag === "annotate" ? expr.value : expr.body);
+      return nameIn(withoutTypes(expr));
     default:
       return undefined;
   }

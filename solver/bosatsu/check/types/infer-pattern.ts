@@ -1,22 +1,22 @@
 import type { CoreListItem, CorePattern, Local, LocalId } from "../../tree/core.ts";
 import { literalType } from "../../tree/literal-type.ts";
 import type { Because, TypeProblem } from "../../tree/problem-type.ts";
-import type { BoundVariable, Kind, Type } from "../../tree/type.ts";
-import { applyType, charType, constant, stringType } from "../../tree/type.ts";
-import type { ConstructorSignature, Expected, Inference } from "./inference.ts";
-import { pushForall } from "./push-forall.ts";
-import { instantiate, openHidden } from "./quantifiers.ts";
-import { addProblem, makeEqual, useAs } from "./report.ts";
-import type { Solver } from "./solver.ts";
-import { freshName, newMeta, newSkolem } from "./solver.ts";
+import type { BoundVariable, Type } from "../../tree/type.ts";
 import {
-  freeParts,
-  quantify,
-  replaceMetas,
-  replaceSkolems,
-  spine,
-  substitute,
-} from "./type-walk.ts";
+  applyType,
+  argumentsByName,
+  charType,
+  constant,
+  isSameConstant,
+  stringType,
+  unapply,
+} from "../../tree/type.ts";
+import { generaliseEmpty } from "./generalise.ts";
+import type { ConstructorSignature, Expected, Inference } from "./inference.ts";
+import { instantiate, openHidden, pushForall } from "./quantifiers.ts";
+import { addProblem, makeEqual, useAs } from "./report.ts";
+import { newMeta, newSkolem } from "./solver.ts";
+import { substitute } from "./type-walk.ts";
 import { readType } from "./written-type.ts";
 
 /** Checks a pattern against values of `type`, which may be polymorphic, and binds its names. */
@@ -119,7 +119,7 @@ function argumentsOf(
 ): readonly Type[] {
   const { solver } = inference;
   const opened = openHidden(solver, instantiate(solver, pushForall(solver, type)));
-  const known = spine(opened);
+  const known = unapply(opened);
   if (isSameConstant(known.head, owner) && known.args.length === params.length) return known.args;
   const args = params.map(({ kind }) => newMeta(solver, kind));
   const own = applyType(owner, ...args);
@@ -129,15 +129,6 @@ function argumentsOf(
     region: pattern.region,
   });
   return args;
-}
-
-function isSameConstant(one: Type, other: Type): boolean {
-  return (
-    one.tag === "constant" &&
-    other.tag === "constant" &&
-    one.name === other.name &&
-    one.package === other.package
-  );
 }
 
 function constructorBindings(
@@ -163,10 +154,7 @@ function fieldTypes(
   args: readonly Type[],
 ): readonly Type[] {
   const { solver } = inference;
-  const given = params.map(({ name, kind }, index): readonly [string, Type] => [
-    name,
-    args[index] ?? newMeta(solver, kind),
-  ]);
+  const given = argumentsByName(params, args);
   const hidden = existentials.map((bound): readonly [string, Type] => [
     bound.name,
     newSkolem(solver, bound, { from: "hidden" }),
@@ -177,7 +165,7 @@ function fieldTypes(
 
 function namedBindings(inference: Inference, pattern: PatternOf<"as">, type: Type): Bindings {
   const inner = patternBindings(inference, pattern.pattern, type);
-  const own = isBare(pattern.pattern) ? regeneralised(inference, type) : type;
+  const own = isBare(pattern.pattern) ? generaliseEmpty(inference.solver, type) : type;
   return merge([inner, bindingOf(pattern.local, own)]);
 }
 
@@ -194,38 +182,6 @@ function isBare(pattern: CorePattern): boolean {
     default:
       return false;
   }
-}
-
-/** Generalises the type of such an empty value over its metas and skolems. */
-function regeneralised({ solver }: Inference, type: Type): Type {
-  const { metas, skolems } = freeParts(type);
-  if (metas.length + skolems.length === 0 || spine(type).head.tag !== "constant") return type;
-  const fromSkolems = skolems.map(({ id, name, kind }) => ({
-    id,
-    bound: fresh(solver, name, kind),
-  }));
-  const fromMetas = metas.map(({ meta }) => ({ meta, bound: fresh(solver, "", meta.kind) }));
-  const withoutSkolems = replaceSkolems(
-    type,
-    new Map(fromSkolems.map(({ id, bound }) => [id, variable(bound)])),
-  );
-  const body = replaceMetas(
-    withoutSkolems,
-    new Map(fromMetas.map(({ meta, bound }) => [meta, variable(bound)])),
-  );
-  return quantify(
-    "forall",
-    [...fromSkolems, ...fromMetas].map(({ bound }) => bound),
-    body,
-  );
-}
-
-function fresh(solver: Solver, name: string, kind: Kind): BoundVariable {
-  return { name: freshName(solver, name), kind };
-}
-
-function variable({ name }: BoundVariable): Type {
-  return { tag: "variable", name };
 }
 
 /** Checks that all alternatives bind the same names, each at one type. */

@@ -1,8 +1,9 @@
-import type { Expr } from "../../tree/core.ts";
+import type { Expr, ExprOf } from "../../tree/core.ts";
 import { literalType } from "../../tree/literal-type.ts";
 import type { Because } from "../../tree/problem-type.ts";
 import type { BoundVariable, Type } from "../../tree/type.ts";
-import { functionType } from "../../tree/type.ts";
+import { functionType, quantify } from "../../tree/type.ts";
+import { freeVariables } from "../../tree/type-leaves.ts";
 import { generalise } from "./generalise.ts";
 import type { Expected, Inference } from "./inference.ts";
 import { recordExpr } from "./inference.ts";
@@ -11,7 +12,7 @@ import { sameType } from "./same-type.ts";
 import { enterScope, inScope, leaveScope, newSkolem } from "./solver.ts";
 import type { Step } from "./step.ts";
 import { askCheck } from "./step.ts";
-import { freeParts, quantify, substitute } from "./type-walk.ts";
+import { substitute } from "./type-walk.ts";
 
 // Infers and checks polymorphic types, which the literature calls sigma types.
 
@@ -128,11 +129,9 @@ function writtenPlainType(expr: Expr): Type | undefined {
 }
 
 function usedVariables(vars: readonly BoundVariable[], type: Type): readonly BoundVariable[] {
-  const free = new Set(freeParts(type).variables);
+  const free = freeVariables(type);
   return vars.filter(({ name }) => free.has(name));
 }
-
-type ExprOf<Tag extends Expr["tag"]> = Extract<Expr, { readonly tag: Tag }>;
 
 function writtenLambdaType({ params, body }: ExprOf<"lambda">): Type | undefined {
   const result = writtenType(body);

@@ -3,10 +3,9 @@ import { expect, test } from "vitest";
 import { assertLaw } from "../../../law.testing.ts";
 import type { Expr, Local, ResolvedPackage } from "../../tree/core.ts";
 import type { Type } from "../../tree/type.ts";
-import { functionType, intType, predef, star, tupleType } from "../../tree/type.ts";
+import { functionType, intType, predef, quantify, star, tupleType } from "../../tree/type.ts";
 import { inferValues } from "./check-values.ts";
 import { sameType } from "./same-type.ts";
-import { quantify } from "./type-walk.ts";
 import { checkedPredef } from "./typed.testing.ts";
 
 /** Terms of the lambda calculus with `let`, pairs and lists. A name may shadow another one. */

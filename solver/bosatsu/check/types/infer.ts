@@ -1,4 +1,4 @@
-import type { Expr } from "../../tree/core.ts";
+import type { Expr, ExprOf } from "../../tree/core.ts";
 import type { Type } from "../../tree/type.ts";
 import { checkApply, inferApply } from "./infer-apply.ts";
 import { bindAll } from "./infer-block.ts";
@@ -108,10 +108,7 @@ function checkStep(inference: Inference, expr: Expr, expected: Expected): Step {
 }
 
 /** Checks a value against its annotation, and returns the annotated type either way. */
-function checkAnnotated(
-  inference: Inference,
-  expr: Extract<Expr, { readonly tag: "annotate" }>,
-): Type {
+function checkAnnotated(inference: Inference, expr: ExprOf<"annotate">): Type {
   const type = readType(inference, expr.type, expr.typeRegion);
   checkSigma(inference, expr.value, type, { from: "annotation" });
   return type;

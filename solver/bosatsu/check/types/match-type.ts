@@ -1,10 +1,11 @@
 import type { BoundVariable, Type } from "../../tree/type.ts";
+import { argumentsByName, prune, type Quantified } from "../../tree/type.ts";
+import { constantsIn } from "../../tree/type-leaves.ts";
 import { kindAllows } from "./kind.ts";
 import { sameType } from "./same-type.ts";
 import type { Solver } from "./solver.ts";
 import { kindOf, newSkolem, noteConstant } from "./solver.ts";
-import type { Quantified, Skolem } from "./type-walk.ts";
-import { constantsIn, freeParts, prune, substitute } from "./type-walk.ts";
+import { freeParts, substitute } from "./type-walk.ts";
 
 /** What a one-sided match found for each variable; a variable that occurs nowhere is not in it. */
 export type Match = ReadonlyMap<string, Type>;
@@ -75,13 +76,6 @@ function matchesInside(matching: Matching, left: Quantified, right: Quantified):
   if (left.vars.length !== right.vars.length) return false;
   const rigid = left.vars.map((bound) => newSkolem(matching.solver, bound, { from: "use" }));
   for (const { id } of rigid) matching.inner.add(id);
-  return matches(matching, opened(left, rigid), opened(right, rigid));
-}
-
-function opened({ vars, body }: Quantified, rigid: readonly Skolem[]): Type {
-  const pairs = vars.flatMap(({ name }, index): readonly (readonly [string, Type])[] => {
-    const skolem = rigid[index];
-    return skolem === undefined ? [] : [[name, skolem]];
-  });
-  return substitute(body, new Map(pairs));
+  const opened = ({ vars, body }: Quantified) => substitute(body, argumentsByName(vars, rigid));
+  return matches(matching, opened(left), opened(right));
 }

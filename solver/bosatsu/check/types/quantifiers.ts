@@ -1,9 +1,9 @@
 import type { Type } from "../../tree/type.ts";
-import { applyType } from "../../tree/type.ts";
+import { applyType, prune, quantify, unapply, type Variance } from "../../tree/type.ts";
+import { freeVariables } from "../../tree/type-leaves.ts";
 import type { SkolemOrigin, Solver } from "./solver.ts";
 import { kindOf, newMeta, newSkolem } from "./solver.ts";
-import type { Skolem } from "./type-walk.ts";
-import { hasQuantifier, prune, spine, substitute } from "./type-walk.ts";
+import { hasQuantifier, openWith } from "./type-walk.ts";
 
 /** Opening of quantifiers: with metas where we may choose, with skolems where we may not. */
 
@@ -11,22 +11,20 @@ import { hasQuantifier, prune, spine, substitute } from "./type-walk.ts";
 export function instantiate(solver: Solver, type: Type): Type {
   const pruned = prune(type);
   if (pruned.tag !== "forall") return pruned;
-  const metas = pruned.vars.map(({ name, kind }): readonly [string, Type] => [
-    name,
-    newMeta(solver, kind),
-  ]);
-  return instantiate(solver, substitute(pruned.body, new Map(metas)));
+  return instantiate(
+    solver,
+    openWith(pruned, ({ kind }) => newMeta(solver, kind)),
+  );
 }
 
 /** Replaces an outer `exists` by fresh metas: someone else will say what is hidden. */
 export function chooseWitness(solver: Solver, type: Type): Type {
   const pruned = prune(type);
   if (pruned.tag !== "exists") return pruned;
-  const metas = pruned.vars.map(({ name, kind }): readonly [string, Type] => [
-    name,
-    newMeta(solver, kind),
-  ]);
-  return chooseWitness(solver, substitute(pruned.body, new Map(metas)));
+  return chooseWitness(
+    solver,
+    openWith(pruned, ({ kind }) => newMeta(solver, kind)),
+  );
 }
 
 /**
@@ -39,8 +37,7 @@ export function openHidden(solver: Solver, type: Type): Type {
     return openHidden(solver, instantiate(solver, pruned));
   }
   if (pruned.tag !== "exists") return pruned;
-  const skolems = skolemsFor(solver, pruned.vars, { from: "hidden" });
-  const opened = prune(substitute(pruned.body, skolems));
+  const opened = prune(openWith(pruned, (bound) => newSkolem(solver, bound, { from: "hidden" })));
   return opened.tag === "exists" ? openHidden(solver, opened) : opened;
 }
 
@@ -51,19 +48,11 @@ export function openHidden(solver: Solver, type: Type): Type {
  */
 export function skolemise(solver: Solver, type: Type, origin: SkolemOrigin): Type {
   if (!needsSkolems(solver, type)) return type;
-  const pruned = prune(type);
-  if (pruned.tag === "forall") {
-    const opened = substitute(pruned.body, skolemsFor(solver, pruned.vars, origin));
-    return skolemise(solver, opened, origin);
-  }
-  if (pruned.tag !== "apply") return pruned;
-  const { head, args } = spine(pruned);
-  let kind = kindOf(solver, head);
-  const opened = args.map((argument) => {
-    const covariant = kind.tag === "arrow" && kind.variance === "co";
-    if (kind.tag === "arrow") kind = kind.result;
-    return covariant ? skolemise(solver, argument, origin) : argument;
-  });
+  const { head, args } = unapply(skolemiseRoot(solver, type, origin));
+  const variances = variancesOf(solver, head);
+  const opened = args.map((argument, at) =>
+    variances[at] === "co" ? skolemise(solver, argument, origin) : argument,
+  );
   return applyType(head, ...opened);
 }
 
@@ -71,7 +60,7 @@ export function skolemise(solver: Solver, type: Type, origin: SkolemOrigin): Typ
 export function skolemiseRoot(solver: Solver, type: Type, origin: SkolemOrigin): Type {
   const pruned = prune(type);
   if (pruned.tag !== "forall") return pruned;
-  const opened = substitute(pruned.body, skolemsFor(solver, pruned.vars, origin));
+  const opened = openWith(pruned, (bound) => newSkolem(solver, bound, origin));
   return skolemiseRoot(solver, opened, origin);
 }
 
@@ -80,20 +69,39 @@ export function needsSkolems(solver: Solver, type: Type): boolean {
   if (!hasQuantifier(type, "forall")) return false;
   const pruned = prune(type);
   if (pruned.tag !== "apply") return pruned.tag === "forall";
-  const { head, args } = spine(pruned);
-  let kind = kindOf(solver, head);
-  for (const argument of args) {
-    if (kind.tag !== "arrow") return false;
-    if (kind.variance === "co" && needsSkolems(solver, argument)) return true;
-    kind = kind.result;
-  }
-  return false;
+  const { head, args } = unapply(pruned);
+  const variances = variancesOf(solver, head);
+  return args.some((argument, at) => variances[at] === "co" && needsSkolems(solver, argument));
 }
 
-function skolemsFor(
-  solver: Solver,
-  vars: Extract<Type, { readonly tag: "forall" }>["vars"],
-  origin: SkolemOrigin,
-): ReadonlyMap<string, Skolem> {
-  return new Map(vars.map((bound) => [bound.name, newSkolem(solver, bound, origin)]));
+/**
+ * Moves variables of an outer `forall` into the one covariant argument that mentions them:
+ * `forall a. List[a -> a]` is `List[forall a. a -> a]`. The others stay outside.
+ */
+export function pushForall(solver: Solver, type: Type): Type {
+  const pruned = prune(type);
+  if (pruned.tag !== "forall") return pruned;
+  const { head, args } = unapply(pruned.body);
+  if (head.tag !== "constant") return pruned;
+  const mentioned = args.map((argument) => freeVariables(argument));
+  const variances = variancesOf(solver, head);
+  const moved = new Set<string>();
+  const pushed = args.map((argument, index) => {
+    if (variances[index] !== "co") return argument;
+    const own = pruned.vars.filter(({ name }) =>
+      mentioned.every((names, other) => names.has(name) === (other === index)),
+    );
+    for (const { name } of own) moved.add(name);
+    return quantify("forall", own, argument);
+  });
+  const left = pruned.vars.filter(({ name }) => !moved.has(name));
+  return quantify("forall", left, applyType(head, ...pushed));
+}
+
+function variancesOf(solver: Solver, head: Type): readonly Variance[] {
+  const variances: Variance[] = [];
+  for (let kind = kindOf(solver, head); kind.tag === "arrow"; kind = kind.result) {
+    variances.push(kind.variance);
+  }
+  return variances;
 }

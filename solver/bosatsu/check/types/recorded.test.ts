@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
-import type { CorePattern, Expr, Guard, LocalId } from "../../tree/core.ts";
+import type { CorePattern, Expr, LocalId } from "../../tree/core.ts";
 import { expressionsIn } from "../../tree/expr-children.ts";
+import { innerPatterns, patternsOf } from "../../tree/pattern-children.ts";
 import type { Type } from "../../tree/type.ts";
 import { freeParts } from "./type-walk.ts";
 import { checkedPredef, typedText } from "./typed.testing.ts";
@@ -25,14 +26,14 @@ function unrecorded({
   const lookAtPattern = (pattern: CorePattern): void => {
     look(`pattern ${pattern.tag} ${pattern.region.start}`, patternTypes.get(pattern));
     for (const id of localsOf(pattern)) lookAtLocal(id);
-    for (const part of partsOf(pattern)) lookAtPattern(part);
+    for (const part of innerPatterns(pattern)) lookAtPattern(part);
   };
   for (const value of resolved.values) {
     if (value.tag === "external") continue;
     for (const expr of expressionsIn(value.value)) {
       look(`${expr.tag} ${expr.region.start}`, exprTypes.get(expr));
       for (const id of boundBy(expr)) lookAtLocal(id);
-      for (const pattern of patternsOf(expr)) lookAtPattern(pattern);
+      if (expr.tag === "match") expr.branches.flatMap(patternsOf).forEach(lookAtPattern);
     }
   }
   return missing;
@@ -41,31 +42,6 @@ function unrecorded({
 function boundBy(expr: Expr): readonly LocalId[] {
   if (expr.tag === "lambda") return expr.params.map(({ local }) => local.id);
   return expr.tag === "block" ? expr.bindings.map(({ local }) => local.id) : [];
-}
-
-function patternsOf(expr: Expr): readonly CorePattern[] {
-  if (expr.tag !== "match") return [];
-  return expr.branches.flatMap(({ pattern, guard }) => [pattern, ...guardPatterns(guard)]);
-}
-
-function guardPatterns(guard: Guard | undefined): readonly CorePattern[] {
-  return guard?.tag === "matches" ? [guard.pattern, ...guardPatterns(guard.guard)] : [];
-}
-
-function partsOf(pattern: CorePattern): readonly CorePattern[] {
-  switch (pattern.tag) {
-    case "constructor":
-      return pattern.args;
-    case "list":
-      return pattern.items.flatMap((it) => (it.tag === "item" ? [it.pattern] : []));
-    case "as":
-    case "annotated":
-      return [pattern.pattern];
-    case "union":
-      return pattern.alternatives;
-    default:
-      return [];
-  }
 }
 
 function localsOf(pattern: CorePattern): readonly LocalId[] {

@@ -1,14 +1,14 @@
 import type { TypeDetail, TypeProblem } from "../../tree/problem-type.ts";
 import type { Region } from "../../tree/source.ts";
 import type { Type } from "../../tree/type.ts";
+import { prune } from "../../tree/type.ts";
 import type { Fault } from "./fault.ts";
 import type { Expected, FoundProblem, Inference } from "./inference.ts";
 import { sameType } from "./same-type.ts";
 import type { Solver } from "./solver.ts";
 import { attempt } from "./solver.ts";
 import { subsume, unify } from "./subsume.ts";
-
-import { prune, zonk } from "./type-walk.ts";
+import { zonk } from "./type-walk.ts";
 
 // Turns failures of unification and subsumption into type errors with a source position.
 
@@ -17,28 +17,18 @@ type Place = { readonly actual: Type; readonly expected: Expected; readonly regi
 
 /** Checks that `actual` can be used as the expected type, and reports it if not. */
 export function useAs(inference: Inference, place: Place): boolean {
-  const { solver } = inference;
-  const { actual, expected } = place;
-  return settle(
-    inference,
-    place,
-    attempt(solver, () => subsume(solver, actual, expected.type)),
-  );
+  return settle(inference, place, subsume);
 }
 
 /** Makes two types equal, or reports that they cannot be. */
 export function makeEqual(inference: Inference, place: Place): boolean {
-  const { solver } = inference;
-  const { actual, expected } = place;
-  return settle(
-    inference,
-    place,
-    attempt(solver, () => unify(solver, actual, expected.type)),
-  );
+  return settle(inference, place, unify);
 }
 
-function settle(inference: Inference, place: Place, fault: Fault | undefined): boolean {
-  if (fault !== undefined) addFound(inference, problemFor(inference.solver, place, fault));
+function settle(inference: Inference, place: Place, relate: typeof unify): boolean {
+  const { solver } = inference;
+  const fault = attempt(solver, () => relate(solver, place.actual, place.expected.type));
+  if (fault !== undefined) addFound(inference, problemFor(solver, place, fault));
   else placeUnknown(inference, place.region);
   return fault === undefined;
 }

@@ -1,6 +1,7 @@
 import type { BoundVariable, Type } from "../../tree/type.ts";
-import type { Quantified } from "./type-walk.ts";
-import { freeParts, kindsEqual, prune } from "./type-walk.ts";
+import { prune, type Quantified } from "../../tree/type.ts";
+import { freeVariables } from "../../tree/type-leaves.ts";
+import { kindsEqual } from "./type-walk.ts";
 
 /** Tells whether two types are equal up to names and order of bound variables. */
 export function sameType(one: Type, other: Type): boolean {
@@ -55,7 +56,7 @@ function sameQuantified(left: Quantified, right: Quantified, outer: Scope | unde
 }
 
 function usedVariables({ vars, body }: Quantified): ReadonlyMap<string, BoundVariable> {
-  const free = new Set(freeParts(body).variables);
+  const free = freeVariables(body);
   return new Map(vars.filter(({ name }) => free.has(name)).map((it) => [it.name, it]));
 }
 

@@ -13,20 +13,12 @@ export function unknownShape(): Shape {
   return { tag: "unknown", solution: undefined };
 }
 
-export function shapeOfKind(kind: Kind): Shape {
-  if (kind.tag === "star") return kind;
-  return { tag: "arrow", argument: shapeOfKind(kind.argument), result: shapeOfKind(kind.result) };
-}
-
-/** A shape with nothing unknown in it: what no use decides is `*`. */
-export type KnownShape =
-  | { readonly tag: "star" }
-  | { readonly tag: "arrow"; readonly argument: KnownShape; readonly result: KnownShape };
-
-export function knownShape(shape: Shape): KnownShape {
+/** Returns a shape as an invariant kind. Parts that no use has decided become `*`. */
+export function kindOfShape(shape: Shape): Kind {
   const found = pruneShape(shape);
   if (found.tag !== "arrow") return star;
-  return { tag: "arrow", argument: knownShape(found.argument), result: knownShape(found.result) };
+  const [argument, result] = [kindOfShape(found.argument), kindOfShape(found.result)];
+  return { tag: "arrow", variance: "invariant", argument, result };
 }
 
 /** What names mean while the shapes of one declaration are found. */
@@ -52,7 +44,7 @@ export function shapeOf(scope: ShapeScope, type: Type): Shape {
       return shapeOfApplied(scope, type);
     case "forall":
     case "exists": {
-      const own = type.vars.map(({ name, kind }) => [name, shapeOfKind(kind)] as const);
+      const own = type.vars.map(({ name, kind }) => [name, kind] as const);
       const variables = new Map([...scope.variables, ...own]);
       useAsValue({ ...scope, variables }, type.body);
       return star;
@@ -93,8 +85,8 @@ function expectShape(scope: ShapeScope, { type, actual, expected }: Expectation)
   scope.faults.push({
     reason: "shape",
     type,
-    actual: asKind(knownShape(actual)),
-    expected: asKind(knownShape(expected)),
+    actual: kindOfShape(actual),
+    expected: kindOfShape(expected),
   });
 }
 
@@ -132,14 +124,4 @@ function pruneShape(shape: Shape): Shape {
   let found = shape;
   while (found.tag === "unknown" && found.solution !== undefined) found = found.solution;
   return found;
-}
-
-function asKind(shape: KnownShape): Kind {
-  if (shape.tag === "star") return star;
-  return {
-    tag: "arrow",
-    variance: "invariant",
-    argument: asKind(shape.argument),
-    result: asKind(shape.result),
-  };
 }

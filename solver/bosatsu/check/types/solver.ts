@@ -1,11 +1,10 @@
 import type { Region } from "../../tree/source.ts";
 import { plainName } from "../../tree/tidy-type.ts";
 import type { BoundVariable, Kind, Meta, Type } from "../../tree/type.ts";
-import { star } from "../../tree/type.ts";
+import { functionArity, prune, star } from "../../tree/type.ts";
 import type { Fault } from "./fault.ts";
 import { kindAllows, kindOfFunction } from "./kind.ts";
 import type { Skolem } from "./type-walk.ts";
-import { functionArity, prune } from "./type-walk.ts";
 
 /**
  * The state of the unifier. `level` counts the open generalising scopes. A meta or skolem of a deeper

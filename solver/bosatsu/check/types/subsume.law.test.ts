@@ -8,14 +8,17 @@ import {
   constant,
   functionType,
   intType,
+  prune,
+  quantify,
   star,
   stringType,
   tupleType,
 } from "../../tree/type.ts";
+import { freeVariables } from "../../tree/type-leaves.ts";
 import { sameType } from "./same-type.ts";
 import { attempt, inScope, newMeta, newSolver } from "./solver.ts";
 import { subsume, unify } from "./subsume.ts";
-import { freeParts, prune, quantify, substitute } from "./type-walk.ts";
+import { substitute } from "./type-walk.ts";
 import { kindsOf } from "./typed.testing.ts";
 
 const invariant = "struct Inv[a: *](get: a)";
@@ -53,7 +56,7 @@ function types(depth: number, scope: readonly string[]): fc.Arbitrary<Type> {
 }
 
 function quantifyUsed(tag: "forall" | "exists", name: string, body: Type): Type {
-  return freeParts(body).variables.includes(name) ? quantify(tag, [bound(name)], body) : body;
+  return freeVariables(body).has(name) ? quantify(tag, [bound(name)], body) : body;
 }
 
 /** Every bound variable under another name. */
@@ -189,7 +192,7 @@ function allTypes(size: number, scope: readonly string[]): readonly Type[] {
   }
   if (scope.length < 2) {
     for (const body of allTypes(size - 1, [...scope, name])) {
-      if (!freeParts(body).variables.includes(name)) continue;
+      if (!freeVariables(body).has(name)) continue;
       found.push(quantify("forall", [bound(name)], body), quantify("exists", [bound(name)], body));
     }
   }

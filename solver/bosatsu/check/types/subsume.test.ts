@@ -1,8 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { intType, stringType, tupleType } from "../../tree/type.ts";
+import { intType, prune, stringType, tupleType } from "../../tree/type.ts";
 import { attempt, inScope, newMeta, newSolver } from "./solver.ts";
 import { subsume, unify } from "./subsume.ts";
-import { prune } from "./type-walk.ts";
 import { kindsOf, writtenTypes } from "./typed.testing.ts";
 
 const declarations = `

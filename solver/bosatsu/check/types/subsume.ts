@@ -1,5 +1,5 @@
 import type { Kind, Meta, Type } from "../../tree/type.ts";
-import { applyType } from "../../tree/type.ts";
+import { applyType, functionArity, prune, unapply } from "../../tree/type.ts";
 import type { Fault } from "./fault.ts";
 import { flip } from "./fault.ts";
 import { kindAllows } from "./kind.ts";
@@ -8,7 +8,7 @@ import { chooseWitness, instantiate, needsSkolems, openHidden, skolemise } from 
 import { sameType } from "./same-type.ts";
 import type { Solver } from "./solver.ts";
 import { inScope, kindOf, newMeta, solve } from "./solver.ts";
-import { functionArity, hasQuantifier, prune, spine } from "./type-walk.ts";
+import { hasQuantifier } from "./type-walk.ts";
 
 /**
  * Checks whether a value of type `actual` can be used as a `wanted`: a polymorphic type as each of its
@@ -125,7 +125,7 @@ function subsumeApplied(solver: Solver, left: Type, right: Type): Fault | undefi
  */
 function shapeFor(solver: Solver, type: Type): Type {
   if (!hasQuantifier(type, "forall")) return type;
-  const { head, args } = spine(type);
+  const { head, args } = unapply(type);
   return applyType(head, ...args.map((argument) => newMeta(solver, kindOf(solver, argument))));
 }
 
@@ -162,8 +162,8 @@ function subsumeInside(solver: Solver, left: Type, right: Type): Fault | undefin
 
 /** Returns a fault for the whole types if their heads are different constants. */
 function differentHeads(left: Type, right: Type): Fault | undefined {
-  const { head: one, args: ones } = spine(left);
-  const { head: other, args: others } = spine(right);
+  const { head: one, args: ones } = unapply(left);
+  const { head: other, args: others } = unapply(right);
   if (one.tag !== "constant" || other.tag !== "constant") return undefined;
   if (one.package === other.package && one.name === other.name && ones.length === others.length) {
     return undefined;

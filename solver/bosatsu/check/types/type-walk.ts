@@ -1,48 +1,13 @@
 import type { BoundVariable, Kind, Meta, Type } from "../../tree/type.ts";
-import { predef } from "../../tree/type.ts";
+import { prune, type Quantified } from "../../tree/type.ts";
+import { leavesOf } from "../../tree/type-leaves.ts";
 
 /** Plain operations on types. All of them look through solved metas. */
 
-export type Quantified = Extract<Type, { readonly vars: readonly BoundVariable[] }>;
 export type Skolem = Extract<Type, { readonly tag: "skolem" }>;
 
-/** Returns the type without solved metas at its root. */
-export function prune(type: Type): Type {
-  let pruned = type;
-  while (pruned.tag === "meta" && pruned.meta.solution !== undefined) pruned = pruned.meta.solution;
-  return pruned;
-}
-
-/** Returns the head and arguments of a chain of applications. */
-export function spine(type: Type): { readonly head: Type; readonly args: readonly Type[] } {
-  const args: Type[] = [];
-  let head = prune(type);
-  while (head.tag === "apply") {
-    args.push(head.argument);
-    head = prune(head.fn);
-  }
-  return { head, args: args.reverse() };
-}
-
-export type FunctionParts = { readonly params: readonly Type[]; readonly result: Type };
-
-/** Returns the parameters and result of a type that is known to be a function. */
-export function functionParts(type: Type): FunctionParts | undefined {
-  const { head, args } = spine(type);
-  const result = args.at(-1);
-  if (result === undefined || functionArity(head) !== args.length - 1) return undefined;
-  return { params: args.slice(0, -1), result };
-}
-
-/** Returns the number of parameters when the type is one of the constants `Fn1`, `Fn2`, ... */
-export function functionArity(type: Type): number | undefined {
-  if (type.tag !== "constant" || type.package !== predef) return undefined;
-  const digits = /^Fn(\d+)$/.exec(type.name)?.[1];
-  return digits === undefined ? undefined : Number(digits);
-}
-
 /** Rebuilds a type whose parts `change` maps; the same object when nothing changed. */
-function mapParts(type: Type, change: (part: Type) => Type): Type {
+export function mapParts(type: Type, change: (part: Type) => Type): Type {
   switch (type.tag) {
     case "apply": {
       const fn = change(type.fn);
@@ -87,95 +52,36 @@ export function substitute(type: Type, replacements: ReadonlyMap<string, Type>):
   return mapParts(pruned, (part) => substitute(part, replacements));
 }
 
-/** The free metas, skolems and variables of a type, in order of first appearance. */
-export type FreeParts = {
-  readonly metas: Extract<Type, { readonly tag: "meta" }>[];
-  readonly skolems: Skolem[];
-  readonly variables: string[];
-};
+/** The unsolved metas and the skolems of a type, in order of first appearance. */
+export type FreeParts = { readonly metas: readonly Meta[]; readonly skolems: readonly Skolem[] };
 
 export function freeParts(type: Type): FreeParts {
-  const free: FreeParts = { metas: [], skolems: [], variables: [] };
-  const seen = new Set<unknown>();
-  collectFree(type, { free, seen, bound: [] });
-  return free;
-}
-
-type Collection = {
-  readonly free: FreeParts;
-  readonly seen: Set<unknown>;
-  readonly bound: readonly string[];
-};
-
-function collectFree(type: Type, collection: Collection): void {
-  const pruned = prune(type);
-  switch (pruned.tag) {
-    case "apply":
-      collectFree(pruned.fn, collection);
-      collectFree(pruned.argument, collection);
-      return;
-    case "forall":
-    case "exists": {
-      const bound = [...collection.bound, ...pruned.vars.map(({ name }) => name)];
-      collectFree(pruned.body, { ...collection, bound });
-      return;
-    }
-    case "variable":
-      if (collection.bound.includes(pruned.name)) return;
-      addOnce(collection, pruned.name, () => collection.free.variables.push(pruned.name));
-      return;
-    case "skolem":
-      addOnce(collection, pruned.id, () => collection.free.skolems.push(pruned));
-      return;
-    case "meta":
-      addOnce(collection, pruned.meta, () => collection.free.metas.push(pruned));
-      return;
-    case "constant":
-      return;
+  const metas = new Set<Meta>();
+  const skolems = new Map<number, Skolem>();
+  for (const leaf of leavesOf(type)) {
+    if (leaf.tag === "meta") metas.add(leaf.meta);
+    if (leaf.tag === "skolem") skolems.set(leaf.id, leaf);
   }
-}
-
-/** Yields every mention of a declared type. */
-export function* constantsIn(type: Type): Iterable<Extract<Type, { readonly tag: "constant" }>> {
-  const pruned = prune(type);
-  if (pruned.tag === "constant") yield pruned;
-  else if (pruned.tag === "forall" || pruned.tag === "exists") yield* constantsIn(pruned.body);
-  else if (pruned.tag === "apply") {
-    yield* constantsIn(pruned.fn);
-    yield* constantsIn(pruned.argument);
-  }
-}
-
-function addOnce({ seen }: Collection, key: unknown, add: () => void): void {
-  if (seen.has(key)) return;
-  seen.add(key);
-  add();
-}
-
-/** Replaces skolems by id. A replacement that is a variable needs a name no quantifier inside binds. */
-export function replaceSkolems(type: Type, replacements: ReadonlyMap<number, Type>): Type {
-  if (replacements.size === 0) return type;
-  const pruned = prune(type);
-  if (pruned.tag === "skolem") return replacements.get(pruned.id) ?? pruned;
-  return mapParts(pruned, (part) => replaceSkolems(part, replacements));
-}
-
-/** Replaces unsolved metas, without solving them. */
-export function replaceMetas(type: Type, replacements: ReadonlyMap<Meta, Type>): Type {
-  if (replacements.size === 0) return type;
-  const pruned = prune(type);
-  if (pruned.tag === "meta") return replacements.get(pruned.meta) ?? pruned;
-  return mapParts(pruned, (part) => replaceMetas(part, replacements));
+  return { metas: [...metas], skolems: [...skolems.values()] };
 }
 
 /**
- * Returns `forall vars. body`, merged with a `forall` that stands there; `body` itself without
- * variables.
+ * Replaces skolems and unsolved metas by variables. They are given by id, which the solver draws from
+ * one counter for both. No quantifier inside may bind one of the new names.
  */
-export function quantify(tag: Quantified["tag"], vars: readonly BoundVariable[], body: Type): Type {
-  if (vars.length === 0) return body;
-  if (body.tag === tag) return { tag, vars: [...vars, ...body.vars], body: body.body };
-  return { tag, vars, body };
+export function abstractOver(type: Type, variables: ReadonlyMap<number, BoundVariable>): Type {
+  if (variables.size === 0) return type;
+  const pruned = prune(type);
+  if (pruned.tag !== "skolem" && pruned.tag !== "meta") {
+    return mapParts(pruned, (part) => abstractOver(part, variables));
+  }
+  const bound = variables.get(pruned.tag === "skolem" ? pruned.id : pruned.meta.id);
+  return bound === undefined ? pruned : { tag: "variable", name: bound.name };
+}
+
+/** Returns the body of a quantifier, with each of its variables replaced by what `fresh` returns. */
+export function openWith({ vars, body }: Quantified, fresh: (bound: BoundVariable) => Type): Type {
+  return substitute(body, new Map(vars.map((bound) => [bound.name, fresh(bound)])));
 }
 
 /** Tells whether the type has a `forall` or `exists` somewhere, `forall` alone when `tag` says so. */

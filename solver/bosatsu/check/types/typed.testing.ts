@@ -1,9 +1,8 @@
-import { librarySources } from "../../library/sources.ts";
 import { parse } from "../../parse/parse.ts";
-import { render } from "../../report/render.ts";
+import { render, wordsOf } from "../../report/render.ts";
 import { typeText } from "../../report/type-text.ts";
-import { typeWords } from "../../report/words-type.ts";
 import { resolve } from "../../resolve/resolve.ts";
+import { shippedPackage } from "../../shipped-library.ts";
 import type { CheckedPackage } from "../../tree/checked.ts";
 import type { ResolvedPackage } from "../../tree/core.ts";
 import type { Source } from "../../tree/source.ts";
@@ -43,29 +42,21 @@ function typedPackage(
   return { resolved: resolvedPackage, kinded, typed };
 }
 
-const predefSource = librarySources.find(({ text }) => text.includes(`package ${predef}\n`));
-if (predefSource === undefined) throw new Error("the library has no Predef");
-const resolvedPredef = resolved(predefSource, new Map());
-const typedPredef = typedPackage(resolvedPredef, new Map());
-
-export const checkedPredef: CheckedPackage = {
-  ...typedPredef.typed,
-  resolved: resolvedPredef,
-  types: typedPredef.kinded.types,
-};
+export const checkedPredef: CheckedPackage = shippedPackage(predef);
 
 /** A package with these statements. `package T` stands on line 0, so that lines count as written. */
 export function typedText(statements: string): Typed & { readonly text: string } {
   const text = `package T\n${statements}\n`;
-  const imports = new Map([[predef, resolvedPredef]]);
+  const imports = new Map([[predef, checkedPredef.resolved]]);
   const product = resolved({ path: "t.bosatsu", text }, imports);
   return { ...typedPackage(product, new Map([[predef, checkedPredef]])), text };
 }
 
 /** The printed type of the last value, or `Code line:column` of each problem. */
 export function typeOfLast(statements: string): string {
-  const { typed, resolved: product } = typedText(statements);
-  const found = problemsIn(statements);
+  const result = typedText(statements);
+  const { typed, resolved: product } = result;
+  const found = problemsOf(result);
   if (found.length > 0) return found.map(({ at }) => at).join(", ");
   const type = typed.valueTypes.get(product.values.at(-1)?.name ?? "");
   return type === undefined ? "no type" : typeText(type);
@@ -73,10 +64,13 @@ export function typeOfLast(statements: string): string {
 
 /** `Code line:column` and the message of each problem, in the order found. */
 export function problemsIn(statements: string): readonly { at: string; message: string }[] {
-  const { kinded, typed, text } = typedText(statements);
+  return problemsOf(typedText(statements));
+}
+
+export function problemsOf({ kinded, typed, text }: ReturnType<typeof typedText>) {
   return [...kinded.problems, ...typed.problems].map(({ problem, region }) => {
     const { line, column } = positionAt(text, region.start);
-    const { message, hint } = typeWords(problem);
+    const { message, hint } = wordsOf(problem, text);
     return {
       at: `${problem.code} ${line - 1}:${column}`,
       message: hint === undefined ? message : `${message} ${hint}`,

@@ -1,9 +1,7 @@
 import type { DeclarationFault } from "../../tree/problem-type.ts";
 import type { Kind, Type, Variance } from "../../tree/type.ts";
-import { star } from "../../tree/type.ts";
+import { star, unapply } from "../../tree/type.ts";
 import { composeVariance, joinVariance, kindAllows, varianceAllows } from "./kind.ts";
-import type { KnownShape } from "./shape.ts";
-import { spine } from "./type-walk.ts";
 
 /**
  * Infers the least variances of a type's parameters that all uses allow. The argument positions of a
@@ -32,23 +30,13 @@ export type OpenParameter = {
   variance: Variance;
 };
 
-export function openKind(shape: KnownShape): OpenKind {
-  if (shape.tag === "star") return openStar;
-  return {
-    tag: "arrow",
-    slot: { variance: "invariant", fixed: false },
-    argument: openKind(shape.argument),
-    result: openKind(shape.result),
-  };
-}
-
-export function declaredKind(kind: Kind): OpenKind {
+export function openKind(kind: Kind, fixed = true): OpenKind {
   if (kind.tag === "star") return openStar;
   return {
     tag: "arrow",
-    slot: { variance: kind.variance, fixed: true },
-    argument: declaredKind(kind.argument),
-    result: declaredKind(kind.result),
+    slot: { variance: kind.variance, fixed },
+    argument: openKind(kind.argument, fixed),
+    result: openKind(kind.result, fixed),
   };
 }
 
@@ -150,11 +138,11 @@ function walkFields(subject: Subject): Walk {
 
 function walkType(walk: Walk, type: Type, position: Position): void {
   if (type.tag === "forall" || type.tag === "exists") {
-    const own = type.vars.map(({ name, kind }) => [name, declaredKind(kind)] as const);
+    const own = type.vars.map(({ name, kind }) => [name, openKind(kind)] as const);
     walkType(walk, type.body, { ...position, bound: new Map([...position.bound, ...own]) });
     return;
   }
-  const { head, args } = spine(type);
+  const { head, args } = unapply(type);
   if (head.tag === "variable") useVariable(walk, head.name, position);
   if (isSelf(walk.subject, head)) useSelf(walk, position);
   let kind = kindOfHead(walk.subject, head, position);
@@ -200,7 +188,7 @@ function checkKind(walk: Walk, argument: Type, wanted: OpenKind, position: Posit
 
 function kindOfPart(subject: Subject, type: Type, position: Position): OpenKind {
   if (type.tag === "forall" || type.tag === "exists") return openStar;
-  const { head, args } = spine(type);
+  const { head, args } = unapply(type);
   let kind = kindOfHead(subject, head, position);
   for (const _ of args) {
     if (kind.tag === "arrow") kind = kind.result;
@@ -215,7 +203,7 @@ function kindOfHead(subject: Subject, head: Type, { bound }: Position): OpenKind
   }
   if (head.tag !== "constant") return openStar;
   if (!isSelf(subject, head)) {
-    return declaredKind(subject.kindOfConstant(head.package, head.name));
+    return openKind(subject.kindOfConstant(head.package, head.name));
   }
   return subject.params.reduceRight<OpenKind>(
     (result, { variance, kind }) => ({

@@ -1,13 +1,13 @@
 import type { KindProblem } from "../../tree/problem-type.ts";
 import type { Region } from "../../tree/source.ts";
 import type { BoundVariable, Kind, Type } from "../../tree/type.ts";
-import { star } from "../../tree/type.ts";
+import { prune, star } from "../../tree/type.ts";
 import type { Inference } from "./inference.ts";
 import { kindAllows } from "./kind.ts";
 import { addProblem } from "./report.ts";
 import type { Solver } from "./solver.ts";
 import { kindOf, newMeta } from "./solver.ts";
-import { prune, substitute } from "./type-walk.ts";
+import { substitute } from "./type-walk.ts";
 
 /** Reads a type annotation in the current scope. After a kind error, returns a fresh meta. */
 export function readType(inference: Inference, type: Type, region: Region): Type {

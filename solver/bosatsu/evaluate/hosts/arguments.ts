@@ -28,8 +28,13 @@ export function fnOf(value: Value | undefined): Fn {
   throw new TypeError(`not a function: ${String(value)}`);
 }
 
-export function isOpaque(value: Value | undefined, name: string): value is Opaque {
-  return typeof value === "object" && "opaque" in value && value.opaque === name;
+export function opaqueOf<Kind extends Opaque>(
+  value: Value | undefined,
+  name: Kind["opaque"],
+): Kind {
+  // Each name belongs to one type.
+  if (typeof value === "object" && "opaque" in value && value.opaque === name) return value as Kind;
+  throw new TypeError(`not a value of ${name}: ${String(value)}`);
 }
 
 export function clamp(value: number | bigint, least: number, greatest: number): number {

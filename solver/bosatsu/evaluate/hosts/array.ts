@@ -9,7 +9,7 @@ import {
   given,
   indexIn,
   intOf,
-  isOpaque,
+  opaqueOf,
   textOf,
 } from "./arguments.ts";
 
@@ -29,12 +29,7 @@ export function arrayOf(data: readonly Value[]): ArrayValue {
 }
 
 export function asArray(value: Value | undefined): ArrayValue {
-  if (isArray(value)) return value;
-  throw new TypeError(`not an Array: ${String(value)}`);
-}
-
-function isArray(value: Value | undefined): value is ArrayValue {
-  return isOpaque(value, "Array");
+  return opaqueOf<ArrayValue>(value, "Array");
 }
 
 export function arrayItems({ data, from, to }: ArrayValue): readonly Value[] {

@@ -1,7 +1,7 @@
 import type { External, Opaque, Resumable, Value } from "../../tree/value.ts";
 import { none, some, unit } from "../../tree/value.ts";
 import { itemsOf, listOf } from "../data.ts";
-import { clamp, externalsOf, fnOf, given, indexIn, intOf, isOpaque, textOf } from "./arguments.ts";
+import { clamp, externalsOf, fnOf, given, indexIn, intOf, opaqueOf, textOf } from "./arguments.ts";
 import { arrayItems, arrayOf, asArray } from "./array.ts";
 
 /** Octets that never change: slices share them. */
@@ -12,12 +12,7 @@ export function bytesOf(octets: Uint8Array): BytesValue {
 }
 
 export function octetsOf(value: Value | undefined): Uint8Array {
-  if (isBytes(value)) return value.octets;
-  throw new TypeError(`not Bytes: ${String(value)}`);
-}
-
-function isBytes(value: Value | undefined): value is BytesValue {
-  return isOpaque(value, "Bytes");
+  return opaqueOf<BytesValue>(value, "Bytes").octets;
 }
 
 /** Decodes UTF-8 and keeps a byte order mark. Returns `undefined` for invalid input. */

@@ -24,10 +24,10 @@ export const int64Externals: ReadonlyMap<string, External> = externalsOf({
   or_Int64: int.bitOr,
   xor_Int64: int.bitXor,
   not_Int64: int.bitNot,
-  shift_left_Int64: (value, places) => shift(value, intOf(places), shiftRight),
-  shift_right_Int64: (value, places) => shift(value, -intOf(places), shiftRight),
+  shift_left_Int64: (value, places) => shift(value, intOf(places), int.shiftRight),
+  shift_right_Int64: (value, places) => shift(value, -intOf(places), int.shiftRight),
   shift_right_unsigned_Int64: (value, places) =>
-    shift(value, -intOf(places), (bits, by) => shiftRight(unsigned(bits), by)),
+    shift(value, -intOf(places), (bits, by) => int.shiftRight(unsigned(bits), by)),
   popcount_Int64: (value) => int.populationCount(unsigned(value)),
   cmp_Int64: int.compare,
   eq_Int64: int.equalInt,
@@ -59,10 +59,6 @@ function shift(
   if (places > 0) return wrap(int.shiftLeft(value, Number(places)));
   // Beyond 64 places nothing is left but the sign.
   return places === 0 ? value : wrap(toRight(value, places < -64 ? 64 : -Number(places)));
-}
-
-function shiftRight(value: Value, by: number): Value {
-  return int.shiftRight(value, by);
 }
 
 /** Rounds half to even, and returns `None` if the result needs more than 64 bits. */

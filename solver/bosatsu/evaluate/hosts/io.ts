@@ -2,7 +2,7 @@ import type { External, Opaque, Value } from "../../tree/value.ts";
 import { none, some, unit } from "../../tree/value.ts";
 import { dataOf } from "../data.ts";
 import { add } from "../int.ts";
-import { clamp, externalsOf, given, intOf, isOpaque, textOf } from "./arguments.ts";
+import { clamp, externalsOf, given, intOf, opaqueOf, textOf } from "./arguments.ts";
 import { bytesOf, joined, octetsOf, textFromUtf8, utf8Of } from "./bytes.ts";
 import { done, effect, type Outcome, type Prog, type ProgHost } from "./prog.ts";
 
@@ -12,13 +12,8 @@ type Handle = Opaque & {
   readonly stream: "stdin" | "stdout" | "stderr";
 };
 
-function isHandle(value: Value | undefined): value is Handle {
-  return isOpaque(value, "Handle");
-}
-
 function streamOf(value: Value | undefined): Handle["stream"] {
-  if (isHandle(value)) return value.stream;
-  throw new TypeError(`not a Handle: ${String(value)}`);
+  return opaqueOf<Handle>(value, "Handle").stream;
 }
 
 /** Constructors of `IOError` in Bosatsu/IO/Error, by their place: each has a context. */

@@ -1,18 +1,13 @@
 import type { External, Fn, Opaque, Resumption, Value } from "../../tree/value.ts";
 import { unit } from "../../tree/value.ts";
 import { dataOf, fieldOf } from "../data.ts";
-import { externalsOf, fnOf, given, isOpaque } from "./arguments.ts";
+import { externalsOf, fnOf, given, opaqueOf } from "./arguments.ts";
 
 /** A delayed value. `held` is a function until it is forced, and then its result. */
 type LazyValue = Opaque & { readonly opaque: "Lazy"; held: Value; forced: boolean };
 
-function isLazy(value: Value | undefined): value is LazyValue {
-  return isOpaque(value, "Lazy");
-}
-
 function asLazy(value: Value | undefined): LazyValue {
-  if (isLazy(value)) return value;
-  throw new TypeError(`not a Lazy: ${String(value)}`);
+  return opaqueOf<LazyValue>(value, "Lazy");
 }
 
 function* force(delayed: Value | undefined): Resumption {

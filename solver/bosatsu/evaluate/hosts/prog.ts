@@ -1,7 +1,7 @@
 import type { External, Fn, Opaque, Value } from "../../tree/value.ts";
 import { unit } from "../../tree/value.ts";
 import { dataOf, fieldOf } from "../data.ts";
-import { externalsOf, fnOf, given, isOpaque } from "./arguments.ts";
+import { externalsOf, fnOf, given, opaqueOf } from "./arguments.ts";
 
 /** A description of effects. Nothing happens until `runProg` runs it. */
 export type Prog = Opaque & { readonly opaque: "Prog" } & (
@@ -32,24 +32,14 @@ export function effect(run: Effect): Prog {
 }
 
 function asProg(value: Value | undefined): Prog {
-  if (isProg(value)) return value;
-  throw new TypeError(`not a Prog: ${String(value)}`);
-}
-
-function isProg(value: Value | undefined): value is Prog {
-  return isOpaque(value, "Prog");
+  return opaqueOf<Prog>(value, "Prog");
 }
 
 /** What `new_var` makes. It belongs to the run that made it. */
 type Var = Opaque & { readonly opaque: "Var"; value: Value };
 
-function isVar(value: Value | undefined): value is Var {
-  return isOpaque(value, "Var");
-}
-
 function asVar(value: Value | undefined): Var {
-  if (isVar(value)) return value;
-  throw new TypeError(`not a Var: ${String(value)}`);
+  return opaqueOf<Var>(value, "Var");
 }
 
 export function done(value: Value): Outcome {

@@ -1,0 +1,51 @@
+import type { CoreBranch, CorePattern, Local } from "./core.ts";
+
+/** Returns the direct parts of a pattern, from left to right. */
+export function innerPatterns(pattern: CorePattern): readonly CorePattern[] {
+  switch (pattern.tag) {
+    case "constructor":
+      return pattern.args;
+    case "list":
+      return pattern.items.flatMap((it) => (it.tag === "item" ? [it.pattern] : []));
+    case "as":
+    case "annotated":
+      return [pattern.pattern];
+    case "union":
+      return pattern.alternatives;
+    default:
+      return [];
+  }
+}
+
+/** Returns the pattern of a branch, followed by those of its `matches` guards. */
+export function patternsOf({
+  pattern,
+  guard,
+}: Pick<CoreBranch, "pattern" | "guard">): readonly CorePattern[] {
+  return [pattern, ...(guard?.tag === "matches" ? patternsOf(guard) : [])];
+}
+
+/** Returns the names that a pattern binds, each once, from left to right. */
+export function localsOf(pattern: CorePattern): readonly Local[] {
+  const found = new Map<number, Local>();
+  for (const local of bindersOf(pattern)) if (!found.has(local.id)) found.set(local.id, local);
+  return [...found.values()];
+}
+
+/** Returns every binder, with repetitions: a union binds a name in each alternative. */
+function bindersOf(pattern: CorePattern): readonly Local[] {
+  switch (pattern.tag) {
+    case "bind":
+      return [pattern.local];
+    case "as":
+      return [...bindersOf(pattern.pattern), pattern.local];
+    case "list":
+      return pattern.items.flatMap((it) =>
+        it.tag === "item" ? bindersOf(it.pattern) : (it.local ?? []),
+      );
+    case "string":
+      return pattern.parts.flatMap((it) => (it.tag === "text" ? [] : (it.local ?? [])));
+    default:
+      return innerPatterns(pattern).flatMap(bindersOf);
+  }
+}
