@@ -114,7 +114,7 @@ describe("what cannot be followed ends with status 2 and says why", () => {
     ["copy", "tool copy: <from> is missing: the first file."],
     ["copy a", "tool copy: <file> is missing: and others."],
     ["copy a b --tu c", "tool copy: there is no option --tu; did you mean --to?"],
-    ["copy a b --to", "tool copy: --to <file> lacks its value."],
+    ["copy a b --to", "tool copy: --to <file> needs a value."],
     ["copy a b --quiet=yes", "tool copy: --quiet takes no value."],
     ["copy a b --mode slow", 'tool copy: --mode takes fast or safe, not "slow".'],
     [
@@ -124,7 +124,7 @@ describe("what cannot be followed ends with status 2 and says why", () => {
     ["copy a b --times-max -1", 'not "-1".'],
     ["copy a b --times-max=", 'not "".'],
     ["go", "tool go: --speed <n> is missing."],
-    ["go --speed 1 a b", 'tool go: there is no use for "b".'],
+    ["go --speed 1 a b", 'tool go: unexpected argument "b".'],
     ["go --speed 1 home", "tool: there is no way to home\n"],
   ])("%s", async (line, why) => {
     expect(await run(line)).toEqual({

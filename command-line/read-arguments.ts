@@ -118,7 +118,7 @@ function takeValues<More extends object>(
     return attached === undefined ? undefined : `${flagName(name)} takes no value`;
   }
   const value = attached ?? rest.shift();
-  if (value === undefined) return `${flagText(name, flag)} lacks its value`;
+  if (value === undefined) return `${flagText(name, flag)} needs a value`;
   values.set(name, [...before, value]);
   if (flag.many !== "in a row" || attached !== undefined) return undefined;
   const end = rest.findIndex(isFlag);
@@ -154,7 +154,7 @@ function faultOf<More extends object>(
   if (missing !== undefined)
     return `<${missing[1].takes ?? missing[0]}> is missing: ${missing[1].about}`;
   if (operands.length <= places.length || places.at(-1)?.[1].isMany === true) return undefined;
-  return `there is no use for "${operands[places.length]}"`;
+  return `unexpected argument "${operands[places.length]}"`;
 }
 
 function isFit(value: string, { choices, whole }: Flag): boolean {

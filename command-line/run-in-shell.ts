@@ -3,7 +3,7 @@ import { claimOutputs } from "@receipts/disk/outputs.ts";
 import { readOctets, readUtf8 } from "@receipts/disk/read.ts";
 import { whyNot } from "@receipts/disk/why.ts";
 import type { WriteFault } from "@receipts/disk/write.ts";
-import { filesOf, follow, type Surroundings, unwritable } from "./follow.ts";
+import { filesOf, runCommand, type Surroundings, unwritable } from "./run-command.ts";
 import type { Program } from "./table.ts";
 import { CannotRun, type Files, type Streams, type World } from "./world.ts";
 
@@ -25,13 +25,13 @@ export async function runInShell<More extends object>(
   process.on("SIGXFSZ", () => undefined);
   const terminal = thisTerminal();
   try {
-    process.exitCode = await follow(program, process.argv.slice(2), {
+    process.exitCode = await runCommand(program, process.argv.slice(2), {
       world: { files: thisDisk, streams: thisProcess, ...terminal, ...more },
       claim,
     });
   } catch (error) {
-    const told = error instanceof Error ? (error.stack ?? error.message) : String(error);
-    terminal.error(`${program.name}: a fault of its own: ${told}\n`);
+    const details = error instanceof Error ? (error.stack ?? error.message) : String(error);
+    terminal.error(`${program.name}: internal error: ${details}\n`);
     process.exitCode = 3;
   }
   terminal.progress("");

@@ -1,6 +1,6 @@
 import { type FileUse, normalized } from "./files.ts";
-import { filesOf, follow, type Surroundings, unwritable } from "./follow.ts";
-import { handedFiles, type NamedText } from "./handed-files.ts";
+import { memoryFiles, type NamedText } from "./memory-files.ts";
+import { filesOf, runCommand, type Surroundings, unwritable } from "./run-command.ts";
 import type { Program } from "./table.ts";
 import { CannotRun, type World } from "./world.ts";
 
@@ -35,9 +35,9 @@ export async function runOverFiles<More extends object>(
       for (const { path, pieces } of filesOf(outputs)) written.set(path, [...pieces].join(""));
     };
   };
-  const exitCode = await follow(program, args, {
+  const exitCode = await runCommand(program, args, {
     world: {
-      files: handedFiles(files),
+      files: memoryFiles(files),
       out: (text) => said.stdout.push(text),
       error: (text) => said.stderr.push(text),
       progress: () => undefined,

@@ -110,7 +110,7 @@ describe("outputs appear together or not at all", () => {
 
   test.each([
     ["none/new", "there is no such file or folder"],
-    ["real/in/new", "a part of the path is a file and no folder"],
+    ["real/in/new", "a part of the path is a file, not a folder"],
     ["real", "it is a folder"],
     ["new/", "there is no such file or folder"],
     ["n".repeat(300), "the name is too long"],

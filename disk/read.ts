@@ -32,7 +32,7 @@ export function readUtf8(path: string): FileText {
   const read = readOctets(path);
   if (!read.ok) return read;
   const text = decoded(read.octets);
-  if (text === undefined) return { ok: false, why: "it is no UTF-8 text; save it as UTF-8" };
+  if (text === undefined) return { ok: false, why: "it is not UTF-8 text; save it as UTF-8" };
   return { ok: true, text };
 }
 

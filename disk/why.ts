@@ -1,9 +1,9 @@
 const reasons: ReadonlyMap<unknown, string> = new Map([
   ["ENOENT", "there is no such file or folder"],
-  ["ENOTDIR", "a part of the path is a file and no folder"],
+  ["ENOTDIR", "a part of the path is a file, not a folder"],
   ["EISDIR", "it is a folder"],
-  ["EACCES", "this user may not"],
-  ["EPERM", "this user may not"],
+  ["EACCES", "permission denied"],
+  ["EPERM", "permission denied"],
   ["EROFS", "the disk is read-only"],
   ["ENOSPC", "the disk is full"],
   ["EFBIG", "the file would be larger than this process may write"],

@@ -1,8 +1,8 @@
 import { mkdir, readFile, writeFile } from "node:fs/promises";
-import { createRequire } from "node:module";
 import path from "node:path";
 import { parseArgs } from "node:util";
 import { build } from "esbuild";
+import { strToU8, zipSync } from "fflate";
 import { say } from "receipts/terminal.ts";
 import { installWhereUsed } from "../scripts/dependencies/install-where-used.ts";
 import { inRoot } from "../scripts/paths.ts";
@@ -40,8 +40,7 @@ async function pack(): Promise<void> {
     { path: "extension.cjs", text: await bundle(here("extension.cjs"), "cjs") },
     { path: "yichus.mjs", text: await bundle(inRoot("solver", "main.ts"), "esm") },
   ];
-  // A package of this folder alone, which the compiler does not find from the top.
-  const { zipSync, strToU8 } = createRequire(here("package.json"))("fflate") as Zip;
+
   const entries = vsixEntries(self, files).map((it) => [it.path, strToU8(it.text)] as const);
   const target = inRoot("build", "packages");
   await mkdir(target, { recursive: true });
@@ -52,14 +51,6 @@ async function pack(): Promise<void> {
     `${path.relative(inRoot(), file)}. Install it with: code --install-extension ${path.relative(inRoot(), file)}`,
   );
 }
-
-type Zip = {
-  readonly strToU8: (text: string) => Uint8Array;
-  readonly zipSync: (
-    files: Readonly<Record<string, Uint8Array>>,
-    options: { readonly mtime: string },
-  ) => Uint8Array;
-};
 
 async function bundle(entry: string, format: "cjs" | "esm"): Promise<string> {
   const { outputFiles } = await build({

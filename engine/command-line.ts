@@ -75,7 +75,7 @@ Exit status 1 when a result is not the accepted one.`,
 
 const accept = command({
   name: "accept",
-  about: "take in what the runs give now; you then review and commit it",
+  about: "accept the current results, which you then review and commit",
   notes: `
 Writes digests into deploy-manifest.json, the results into accepted/, and figures into Markdown files between
 their marks. build/accepted.html shows every place before and after. A workflow cannot accept.`,

@@ -71,7 +71,7 @@ async function auditPlace(typed: string, trusted: TrustedDigests): Promise<numbe
     const stamp = `${started}-${attempt}`;
     return auditFurther(isLive ? uncachedPlace(typed, stamp) : await placeOf(typed), {
       provided,
-      checks: [certificateCheck()],
+      checks: [certificateCheck(provided)],
       rerun: values.rerun,
       digests: trusted,
       signatures: signatureOptions(),

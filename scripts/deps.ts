@@ -1,8 +1,9 @@
 import { spawnSync } from "node:child_process";
 import { parseArgs } from "node:util";
+import { parsedJson } from "receipts/runs/differences.ts";
 import { complain, say } from "receipts/terminal.ts";
 import * as z from "zod";
-import { checkedIn, type Dependencies, dependencies } from "./dependencies/direct.ts";
+import { bytesIn, checkedIn, type Dependencies, dependencies } from "./dependencies/direct.ts";
 import { movingRequestsHere } from "./dependencies/moving-requests.ts";
 import { inRoot } from "./paths.ts";
 
@@ -31,27 +32,24 @@ if (values.help) {
   say(usage);
 } else {
   const all = dependencies(checkedIn());
-  process.exitCode = values.check ? faults(all) : tell(all);
+  process.exitCode = values.check ? faults(all) : printAll(all);
 }
 
 function faults({ direct, unneeded }: Dependencies): number {
-  for (const { name, reason } of direct) {
-    if (reason !== undefined) continue;
-    complain(
-      `deps: ${name} has no reason: say in scripts/dependencies/reasons.json what it is for.`,
-    );
-  }
-  for (const name of unneeded) {
-    complain(`deps: nothing asks for ${name}: take it out of scripts/dependencies/reasons.json.`);
-  }
-  const moving = movingRequestsHere();
-  for (const sentence of moving) complain(`deps: ${sentence}: name a version.`);
-  const unsaid = direct.filter(({ reason }) => reason === undefined);
-  return unneeded.length + moving.length + unsaid.length > 0 ? 1 : 0;
+  const file = "scripts/dependencies/reasons.json";
+  const unexplained = direct.filter(({ reason }) => reason === undefined);
+  const found = [
+    ...unexplained.map(({ name }) => `${name} has no reason: say in ${file} what it is for`),
+    ...unneeded.map((name) => `nothing asks for ${name}: take it out of ${file}`),
+    ...movingRequestsHere().map((sentence) => `${sentence}: name a version`),
+  ];
+  for (const sentence of found) complain(`deps: ${sentence}.`);
+  return found.length > 0 ? 1 : 0;
 }
 
-function tell(all: Dependencies): number {
-  for (const { name, version, licence, bytes, reason } of all.direct) {
+function printAll(all: Dependencies): number {
+  for (const { name, version, licence, folder, reason } of all.direct) {
+    const bytes = bytesIn(inRoot(folder));
     const size = bytes === undefined ? "not here" : `${Math.ceil(bytes / 1024)} kB`;
     const cells = [`${name} ${version}`.padEnd(46), licence.padEnd(14), size.padStart(11)];
     say(`${cells.join(" ")}  ${reason ?? "NO REASON"}`);
@@ -67,17 +65,9 @@ function tell(all: Dependencies): number {
 
 function knownAdvisories(): { readonly count: number; readonly text: string } {
   const { stdout } = spawnSync("npm", ["audit", "--json"], { cwd: inRoot(), encoding: "utf8" });
-  const answer = auditSchema.safeParse(parsed(stdout));
+  const answer = auditSchema.safeParse(parsedJson(stdout));
   if (!answer.success) return { count: 0, text: "Advisories: the registry does not answer." };
   const found = Object.entries(answer.data.vulnerabilities);
   const named = found.map(([name, { severity }]) => `${name} (${severity})`).join(", ");
   return { count: found.length, text: `Advisories: ${found.length === 0 ? "none" : named}.` };
-}
-
-function parsed(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
 }

@@ -97,7 +97,7 @@ const rows: readonly Row[] = [
     "a source in another encoding",
     check,
     Uint8Array.of(0x70, 0xff),
-    "file: cannot be read: it is no UTF-8",
+    "file: cannot be read: it is not UTF-8",
   ],
   ["a name that looks like another", check, "package A\n\nexport xа\n", "found `а` (U+0430)"],
   [
@@ -384,7 +384,7 @@ describe("a disk that takes nothing", () => {
         uid: nobody,
         gid: nobody,
       });
-      expect(err).toMatch(/this user may not/);
+      expect(err).toMatch(/permission denied/);
       expect(status).toBe(2);
       expect(readdirSync(locked)).toEqual([]);
     },

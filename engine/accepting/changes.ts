@@ -1,12 +1,11 @@
 import { isUtf8 } from "node:buffer";
-import { execFileSync } from "node:child_process";
 import { jsonDifferences } from "@receipts/formats/json-difference.ts";
 import type { Run, Verdict } from "@receipts/formats/manifest.ts";
-import { inRoot } from "../project.ts";
 import { acceptedPath, filesOf, readAccepted } from "../runs/accepted.ts";
 import type { Judged } from "../runs/compare.ts";
-import { sha256 } from "../runs/differences.ts";
+import { parsedJson, sha256 } from "../runs/differences.ts";
 import type { Execution } from "../runs/execute.ts";
+import { fileAt } from "../workflow/git.ts";
 import { type LineChange, lineChanges } from "./line-changes.ts";
 import { pointerLines } from "./pointer-lines.ts";
 
@@ -25,7 +24,7 @@ export type FileChange = {
   readonly path: string;
   readonly before: string | undefined;
   readonly after: string | undefined;
-  readonly told:
+  readonly diff:
     | { readonly as: "places"; readonly places: readonly Place[] }
     | { readonly as: "lines"; readonly lines: readonly LineChange[] }
     /** One version is missing or binary, so only digests can be shown. */
@@ -72,7 +71,7 @@ function sourceChanges(accepted: Run, { materials }: Execution): readonly FileCh
   return accepted.materials.flatMap(({ name, digest }) => {
     const bytes = materials.get(name);
     if (bytes === undefined || sha256(bytes) === digest?.sha256) return [];
-    const old = committed(name);
+    const old = fileAt("HEAD", name);
     const isAccepted = old !== undefined && sha256(old) === digest?.sha256;
     return [fileChange(name, "lines", [isAccepted ? old : undefined, bytes])];
   });
@@ -104,13 +103,14 @@ export function fileChange(
     before: before === undefined ? undefined : sha256(before),
     after: after === undefined ? undefined : sha256(after),
   };
-  if (old === undefined || now === undefined) return { ...digests, told: { as: "digests" } };
-  const documents = by === "places" && path.endsWith(".json") ? [parsed(old), parsed(now)] : [];
+  if (old === undefined || now === undefined) return { ...digests, diff: { as: "digests" } };
+  const documents =
+    by === "places" && path.endsWith(".json") ? [parsedJson(old), parsedJson(now)] : [];
   const [one, other] = documents;
   if (one === undefined || other === undefined) {
-    return { ...digests, told: { as: "lines", lines: lineChanges(old, now) } };
+    return { ...digests, diff: { as: "lines", lines: lineChanges(old, now) } };
   }
-  return { ...digests, told: { as: "places", places: placesOf([old, now], one, other) } };
+  return { ...digests, diff: { as: "places", places: placesOf([old, now], one, other) } };
 }
 
 function textOf(bytes: Buffer | undefined): string | undefined {
@@ -160,25 +160,4 @@ function nameOf(document: unknown, pointer: string): string {
       return identity ?? key;
     });
   return names.length === 0 ? "the document" : names.join(" › ");
-}
-
-/** The file as it was last committed; undefined without git, or where it was not. */
-function committed(name: string): Buffer | undefined {
-  try {
-    return execFileSync("git", ["show", `HEAD:${name}`], {
-      cwd: inRoot(),
-      stdio: ["ignore", "pipe", "ignore"],
-      maxBuffer: 2 ** 26,
-    });
-  } catch {
-    return undefined;
-  }
-}
-
-function parsed(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
 }

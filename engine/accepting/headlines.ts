@@ -10,13 +10,13 @@ export const headings: Readonly<Record<(typeof headlines)[number], string>> = {
 };
 
 /** Returns a run's changes of one kind, each with its file. */
-export function heldBy(
+export function placesOfKind(
   { results }: RunChange,
   kind: Place["kind"],
 ): readonly { readonly file: FileChange; readonly place: Place }[] {
   return results.flatMap((file) =>
-    file.told.as === "places"
-      ? file.told.places.filter((it) => it.kind === kind).map((place) => ({ file, place }))
+    file.diff.as === "places"
+      ? file.diff.places.filter((it) => it.kind === kind).map((place) => ({ file, place }))
       : [],
   );
 }
@@ -25,7 +25,7 @@ export function heldBy(
 export function tallyOf(changes: readonly RunChange[]): string {
   const isNew = changes.filter(({ verdict }) => verdict === "unknown").length;
   const counts = headlines.flatMap((kind) => {
-    const count = changes.reduce((sum, change) => sum + heldBy(change, kind).length, 0);
+    const count = changes.reduce((sum, change) => sum + placesOfKind(change, kind).length, 0);
     if (count === 0) return [];
     return `${count} ${count === 1 ? kind : `${kind}s`} ${kind === "verdict" ? "flipped" : "moved"}`;
   });

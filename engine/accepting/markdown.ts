@@ -1,6 +1,6 @@
 import { titleOf } from "@receipts/formats/manifest.ts";
 import type { FileChange, Place, RunChange } from "./changes.ts";
-import { headings, headlines, heldBy, tallyOf } from "./headlines.ts";
+import { headings, headlines, placesOfKind, tallyOf } from "./headlines.ts";
 import type { LineChange } from "./line-changes.ts";
 
 /** A pull request is read on one page: past this many places, only their number is given. */
@@ -14,7 +14,7 @@ export function changesMarkdown(changes: readonly RunChange[]): string {
   if (changes.length === 0) return "No result changes.\n";
   const more = "in build/accepted.html";
   const parts = changes.map((change) => runMarkdown(change, more));
-  return `${["## Results taken in", tallyOf(changes), ...parts].join("\n\n")}\n`;
+  return `${["## Accepted results", tallyOf(changes), ...parts].join("\n\n")}\n`;
 }
 
 /** Returns what one run changes as Markdown; `more` says where the places are that are left out. */
@@ -24,7 +24,7 @@ export function runMarkdown(change: RunChange, more: string): string {
   const { run, sources, results } = change;
   const parts = [`### ${code(run.id)}: ${text(titleOf(run))}`, code(run.command.join(" "))];
   for (const kind of headlines) {
-    const held = heldBy(change, kind);
+    const held = placesOfKind(change, kind);
     if (held.length === 0) continue;
     const lines = held.slice(0, placesMax).map(({ file, place }) => `- ${placeLine(file, place)}`);
     parts.push(`**${headings[kind]}**`, [...lines, ...rest(held.length)].join("\n"));
@@ -48,15 +48,15 @@ function digestLine({ path, before, after }: FileChange): string {
 }
 
 function linesOf(
-  { told }: FileChange,
+  { diff }: FileChange,
   rest: (count: number) => readonly string[],
 ): readonly string[] {
-  if (told.as === "digests") return [];
-  if (told.as === "lines") {
-    const shown = told.lines.slice(0, placesMax).map(diffLine);
-    return [["```diff", ...shown, "```"].join("\n"), ...rest(told.lines.length)];
+  if (diff.as === "digests") return [];
+  if (diff.as === "lines") {
+    const shown = diff.lines.slice(0, placesMax).map(diffLine);
+    return [["```diff", ...shown, "```"].join("\n"), ...rest(diff.lines.length)];
   }
-  const rows = told.places
+  const rows = diff.places
     .slice(0, placesMax)
     .map(
       ({ pointer, before, after }) =>
@@ -64,8 +64,8 @@ function linesOf(
     );
   const table = ["| place | before | after |", "|---|---|---|", ...rows].join("\n");
   return [
-    `<details><summary>${told.places.length} ${told.places.length === 1 ? "place" : "places"}</summary>\n\n${table}\n\n</details>`,
-    ...rest(told.places.length),
+    `<details><summary>${diff.places.length} ${diff.places.length === 1 ? "place" : "places"}</summary>\n\n${table}\n\n</details>`,
+    ...rest(diff.places.length),
   ];
 }
 

@@ -1,7 +1,7 @@
 import { titleOf } from "@receipts/formats/manifest.ts";
 import { htmlText } from "../runs/html-text.ts";
 import type { FileChange, Place, RunChange } from "./changes.ts";
-import { headings, headlines, heldBy, tallyOf } from "./headlines.ts";
+import { headings, headlines, placesOfKind, tallyOf } from "./headlines.ts";
 import type { LineChange } from "./line-changes.ts";
 
 const style = `
@@ -41,7 +41,7 @@ ${body}
 function runSection(change: RunChange): string {
   const { run, verdict, sources, results } = change;
   const kinds = headlines.flatMap((kind) => {
-    const held = heldBy(change, kind);
+    const held = placesOfKind(change, kind);
     return held.length === 0 ? [] : [`<h3>${headings[kind]}</h3>`, placeTable(held)];
   });
   return [
@@ -60,26 +60,26 @@ function runSection(change: RunChange): string {
 }
 
 function fileDetails(file: FileChange, open: boolean): string {
-  const { path, before, after, told } = file;
+  const { path, before, after } = file;
   const digests = `<p class="soft">sha256 <del><code>${before ?? "none"}</code></del><br>sha256 <ins><code>${after ?? "none"}</code></ins></p>`;
-  const count = {
-    places: () => (told.as === "places" ? `${told.places.length} places` : ""),
-    lines: () => "by line",
-    digests: () => {
-      if (before === undefined) return "nothing to compare with";
-      return after === undefined ? "gone" : "by digest";
-    },
-  }[told.as]();
-  return `<details${open ? " open" : ""}><summary><code>${htmlText(path)}</code> <span class="soft">${count}</span></summary>
+
+  return `<details${open ? " open" : ""}><summary><code>${htmlText(path)}</code> <span class="soft">${summaryOf(file)}</span></summary>
 ${digests}
 ${contentOf(file)}</details>`;
 }
 
+function summaryOf({ before, after, diff }: FileChange): string {
+  if (diff.as === "places") return `${diff.places.length} places`;
+  if (diff.as === "lines") return "by line";
+  if (before === undefined) return "nothing to compare with";
+  return after === undefined ? "gone" : "by digest";
+}
+
 function contentOf(file: FileChange): string {
-  const { told } = file;
-  if (told.as === "digests") return "";
-  if (told.as === "lines") return `<pre>${told.lines.map(lineHtml).join("\n")}</pre>`;
-  return placeTable(told.places.map((place) => ({ file, place })));
+  const { diff } = file;
+  if (diff.as === "digests") return "";
+  if (diff.as === "lines") return `<pre>${diff.lines.map(lineHtml).join("\n")}</pre>`;
+  return placeTable(diff.places.map((place) => ({ file, place })));
 }
 
 function placeTable(held: readonly { readonly file: FileChange; readonly place: Place }[]): string {

@@ -2,15 +2,12 @@ import { spawnSync } from "node:child_process";
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import os from "node:os";
 import path from "node:path";
-import type { Manifest, Run } from "@receipts/formats/manifest.ts";
+import type { Run } from "@receipts/formats/manifest.ts";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { ownParts } from "../../scripts/pages/own-parts.ts";
 import { auditText, folderPlace } from "../audit/audit.mjs";
 import { auditFurther } from "../audit/audit-further.ts";
 import { inRoot } from "../project.ts";
-import { thisBuilder } from "../publishing/builders.ts";
-import { sinceDeploy } from "../publishing/previous.ts";
-import { publish } from "../publishing/publish.ts";
+import { publishCopy } from "../publishing/copy.testing.ts";
 import { rowOf } from "../runs/compare.ts";
 import { sha256 } from "../runs/differences.ts";
 import { nothingProvided } from "../runs/starting/provided.ts";
@@ -63,18 +60,10 @@ beforeAll(async () => {
     usage: { startedOn: "2026-01-01T00:00:00.000Z", durationMs: 1, peakMemoryBytes: 1 },
   };
   row = rowOf(planned, execution);
-  const after: Manifest = { schema: "receipts.manifest/1", runs: [row] };
-  const rerun = { executions: new Map([[row.id, execution]]), unavailable: new Map(), after };
+
   mkdirSync(site);
   writeFileSync(path.join(site, "index.html"), "<!doctype html>\n");
-  const since = await sinceDeploy(undefined, rerun);
-  const builders = thisBuilder({ before: after, judged: [] });
-  await publish(site, rerun, {
-    startedOn: new Date(0),
-    since,
-    builders,
-    own: await ownParts(new Map()),
-  });
+  const after = await publishCopy(site, [[row, execution]]);
 
   authority = await mockAuthority();
   writeFileSync(rootFile, authority.trustedRoot);

@@ -125,12 +125,7 @@ export async function audit(place, options = {}) {
   const manifest = await readOr(place, manifestName, report);
   if (manifest === undefined) {
     if (report.problems.length === 0) {
-      add(
-        report,
-        "missing",
-        manifestName,
-        `${manifestName} is missing: there is nothing to go by.`,
-      );
+      add(report, "missing", manifestName, `${manifestName} is missing: the audit needs it.`);
     }
     return report;
   }
@@ -300,9 +295,10 @@ export async function folderPlace(folder) {
  * Opens a copy at a web address, bypassing the browser's cache.
  * @param {string} address `https://…/` with or without the last slash
  * @param {AbortSignal} [stopped] ends the reading: what is not read by then could not be checked
+ * @param {string} [query] appended to the address of each file
  * @returns {Place}
  */
-export function addressPlace(address, stopped) {
+export function addressPlace(address, stopped, query = "") {
   const base = address.endsWith("/") ? address : `${address}/`;
   return {
     address: base,
@@ -310,7 +306,7 @@ export function addressPlace(address, stopped) {
       const path = name.split("/").map(encodeURIComponent).join("/");
       const late = AbortSignal.timeout(secondsMax * 1000);
       const signal = stopped === undefined ? late : AbortSignal.any([stopped, late]);
-      const response = await fetch(new URL(path, base), { cache: "no-store", signal });
+      const response = await fetch(new URL(path + query, base), { cache: "no-store", signal });
       if (response.status === 404 || response.status === 410) return undefined;
       if (!response.ok) throw new Error(`the host answers ${response.status}`);
       return new Uint8Array(await response.arrayBuffer());
@@ -513,7 +509,7 @@ async function claimBySums(place, claims, report) {
   const bytes = await readOr(place, sumsName, report);
   if (bytes === undefined) {
     if (!report.problems.some(({ name }) => name === sumsName)) {
-      add(report, "missing", sumsName, `${sumsName} is missing: the manifest alone was gone by.`);
+      add(report, "missing", sumsName, `${sumsName} is missing: only the manifest was used.`);
     }
     return;
   }
@@ -747,7 +743,7 @@ async function findExtra(place, claims, report, pagesListed) {
   for (const name of await place.list()) {
     if (claims.has(name) || name === executionName || name === sumsName) continue;
     if (attestations.test(name) || (!pagesListed && !ownFolders.test(name))) continue;
-    add(report, "extra", name, `${name} is there, but nothing that was published speaks of it.`);
+    add(report, "extra", name, `${name} is there, but no published list names it.`);
   }
 }
 

@@ -5,11 +5,8 @@ import os from "node:os";
 import path from "node:path";
 import { decodeManifest, type Manifest, type Run } from "@receipts/formats/manifest.ts";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { ownParts } from "../../scripts/pages/own-parts.ts";
 import { inRoot } from "../project.ts";
-import { thisBuilder } from "../publishing/builders.ts";
-import { sinceDeploy } from "../publishing/previous.ts";
-import { publish } from "../publishing/publish.ts";
+import { publishCopy } from "../publishing/copy.testing.ts";
 import { rowOf } from "../runs/compare.ts";
 import { sha256 } from "../runs/differences.ts";
 import { type Execution, execute } from "../runs/execute.ts";
@@ -55,23 +52,12 @@ async function publishInto(folder: string): Promise<void> {
   );
   mkdirSync(path.join(folder, "en"), { recursive: true });
   writeFileSync(path.join(folder, "en/index.html"), "<!doctype html>\n<title>One</title>\n");
-  const executions = new Map<string, Execution>();
-  const runs: Run[] = [];
+  const runs: [Run, Execution][] = [];
   for (const run of planned) {
     const execution = await execute(run, { kind: "node", module: program, reads: [program] });
-    executions.set(run.id, execution);
-    runs.push(rowOf(run, execution));
+    runs.push([rowOf(run, execution), execution]);
   }
-  const after: Manifest = { schema: "receipts.manifest/1", runs };
-  const executed = { executions, unavailable: new Map(), after };
-  const since = await sinceDeploy(undefined, executed);
-  const builders = thisBuilder({ before: after, judged: [] });
-  await publish(folder, executed, {
-    startedOn: new Date(0),
-    since,
-    builders,
-    own: await ownParts(new Map()),
-  });
+  await publishCopy(folder, runs);
 }
 
 let names: readonly string[] = [];
@@ -161,17 +147,15 @@ describe("what a build publishes", () => {
 
 describe("every single change is found, and names its file", () => {
   test("one byte flipped, in each file at its start, middle and end", async () => {
+    const read = await inMemory();
     const unseen: string[] = [];
     for (const name of names.filter((each) => each !== "execution.json")) {
-      const { length } = readFileSync(path.join(site, name));
+      const bytes = readFileSync(path.join(site, name));
+      const { length } = bytes;
       for (const at of length === 0 ? [] : new Set([0, length >> 1, length - 1])) {
-        const { report } = await auditAfter((folder) =>
-          alter(folder, name, (bytes) => {
-            const flipped = Buffer.from(bytes);
-            flipped[at] = (flipped[at] ?? 0) ^ 1;
-            return flipped;
-          }),
-        );
+        const flipped = Buffer.from(bytes);
+        flipped[at] = (flipped[at] ?? 0) ^ 1;
+        const report = await audit(read(name, flipped));
         if (report.status !== 1 || !tells(report, name)) unseen.push(`${name} at ${at}`);
       }
     }

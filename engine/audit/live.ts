@@ -10,26 +10,10 @@ const annotationsMax = 9;
 /** A step summary past a megabyte is dropped whole. */
 const summaryBytesMax = 900_000;
 const pauseSeconds = 20;
-const answerSecondsMax = 60;
 
-/**
- * A served copy past the caches between it and us: a host that keeps a page for ten minutes keeps it by
- * its whole address, so each `stamp` is a page of its own.
- */
+/** Opens a served copy past the host's caches, which take each new `stamp` for another address. */
 export function uncachedPlace(address: string, stamp: string): Place {
-  const { address: base } = addressPlace(address);
-  return {
-    address: base,
-    async read(name) {
-      const path = name.split("/").map(encodeURIComponent).join("/");
-      const signal = AbortSignal.timeout(answerSecondsMax * 1000);
-      const url = new URL(`${path}?live=${stamp}`, base);
-      const response = await fetch(url, { cache: "no-store", signal });
-      if (response.status === 404 || response.status === 410) return undefined;
-      if (!response.ok) throw new Error(`the host answers ${response.status}`);
-      return new Uint8Array(await response.arrayBuffer());
-    },
-  };
+  return addressPlace(address, undefined, `?live=${stamp}`);
 }
 
 type Waiting = {

@@ -1,6 +1,6 @@
 import { jsonDifferences } from "@receipts/formats/json-difference.ts";
 import type { Run } from "@receipts/formats/manifest.ts";
-import { sha256 } from "../runs/differences.ts";
+import { parsedJson, sha256 } from "../runs/differences.ts";
 import { type Execution, execute, plainSurroundings } from "../runs/execute.ts";
 import type { Requirements } from "../runs/requirements.ts";
 import type { Program } from "../runs/starting/program.ts";
@@ -101,7 +101,7 @@ function difference(id: string, artifact: string, compared: Compared): string | 
 }
 
 function pointers(published: Uint8Array, actual: Buffer): string {
-  const [before, after] = [Buffer.from(published), actual].map(parsed);
+  const [before, after] = [Buffer.from(published), actual].map(String).map(parsedJson);
   if (before === undefined || after === undefined) return "";
   const all = jsonDifferences(before, after);
   const shown = all
@@ -109,12 +109,4 @@ function pointers(published: Uint8Array, actual: Buffer): string {
     .map((each) => `${each.pointer}: ${each.before ?? "nothing"} → ${each.after ?? "nothing"}`);
   if (all.length > shown.length) shown.push(`and ${all.length - shown.length} more places`);
   return `; ${shown.join("; ")}`;
-}
-
-function parsed(bytes: Buffer): unknown {
-  try {
-    return JSON.parse(bytes.toString("utf8"));
-  } catch {
-    return undefined;
-  }
 }

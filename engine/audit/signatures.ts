@@ -48,17 +48,18 @@ export async function checkSignatures(place: Place, options: SignatureOptions): 
     const verified = verifyBundle(text, roots, options.signer);
     if (verified.ok) {
       vouched.push(verified.vouched);
-      found.push(...(await wrongSubjects(place, name, verified.vouched)));
+      const checks = verified.vouched.subjects.map((subject) => wrongSubject(place, name, subject));
+      found.push(...(await Promise.all(checks)).filter((each) => each !== undefined));
     } else {
       const sentence = `${name} is not signed by ${identityOf(options.signer)}: ${verified.reason}.`;
       found.push(problem("wrong signature", name, sentence));
     }
   }
   if (vouched.length > 0) found.push(...unvouched(vouched));
-  return { found, signatures: vouched.map(told) };
+  return { found, signatures: vouched.map(signatureOf) };
 }
 
-function told({ signer, commit, predicateType, subjects }: Vouched): Signature {
+function signatureOf({ signer, commit, predicateType, subjects }: Vouched): Signature {
   return { signer, commit: commit ?? null, predicateType, files: subjects.length };
 }
 
@@ -76,18 +77,6 @@ async function trustedRoots(file: string | undefined) {
 async function textOf(place: Place, name: string): Promise<string | undefined> {
   const bytes = await place.read(name).catch(() => undefined);
   return bytes === undefined ? undefined : new TextDecoder().decode(bytes);
-}
-
-/** Returns a problem for each signed file that is missing or has another digest. */
-async function wrongSubjects(
-  place: Place,
-  bundle: string,
-  { subjects }: Vouched,
-): Promise<readonly Problem[]> {
-  const problems = await Promise.all(
-    subjects.map((subject) => wrongSubject(place, bundle, subject)),
-  );
-  return problems.flatMap((each) => (each === undefined ? [] : [each]));
 }
 
 async function wrongSubject(

@@ -15,7 +15,7 @@ import { complain, say } from "../terminal.ts";
 const pagePath = "build/accepted.html";
 const markdownPath = "build/accepted.md";
 
-type Manner = {
+type Options = {
   readonly provided: Provided;
   /** Reports what would change, and accepts nothing. */
   readonly previewOnly: boolean;
@@ -32,7 +32,7 @@ export function isWorkflow(environment: NodeJS.ProcessEnv): boolean {
  */
 export async function accept(
   ids: readonly string[],
-  { provided, previewOnly }: Manner,
+  { provided, previewOnly }: Options,
 ): Promise<number> {
   const done = await rerunAll({
     provided,
@@ -56,7 +56,7 @@ export async function accept(
   }
   await writePages(await changesOf(judged, executions, before.runs));
   if (previewOnly) {
-    say(`\nNothing was taken in. What would change: ${pagePath}`);
+    say(`\nNothing was accepted. What would change: ${pagePath}`);
     return 0;
   }
   for (const { row, verdict, findings } of judged) {
@@ -71,7 +71,7 @@ export async function accept(
     ({ row, verdict }) => verdict !== "good" && executions.has(row.id),
   ).length;
   say(
-    `\n${changed} of ${judged.length} results taken in. Before and after: ${pagePath}; or: git diff ${manifestPath} ${acceptedFolder}`,
+    `\n${changed} of ${judged.length} results accepted. Before and after: ${pagePath}; or: git diff ${manifestPath} ${acceptedFolder}`,
   );
   return 0;
 }

@@ -58,7 +58,7 @@ export async function add(
     twice: false,
     onJudged: () => undefined,
   });
-  say(`\nLook at what it gave, in artifacts/${id}/. Then take it in: receipts accept ${id}`);
+  say(`\nReview its results in artifacts/${id}/. Then accept them: receipts accept ${id}`);
   return 0;
 }
 

@@ -13,11 +13,8 @@ export type AuditOptions = {
 
 /** Checks a published folder or address, prints what it found, and returns the exit status. */
 export async function audit(typed: string, options: AuditOptions): Promise<number> {
-  const { rerun, format, manifest, execution } = options;
-  const digests = trustedDigests({
-    ...(manifest === undefined ? {} : { manifest }),
-    ...(execution === undefined ? {} : { execution }),
-  });
+  const { rerun, format } = options;
+  const digests = trustedDigests(options);
   if (typeof digests === "string") throw new CannotRun(`audit: ${digests}`);
   const report = await auditFurther(await placeOf(typed), {
     provided: await providedByProject(),

@@ -11,7 +11,7 @@ A run is a command whose result you want to show. Type it as you always do, afte
 
   receipts add cities/people -- python3 people.py cities.csv
 
-Then \`receipts accept\` takes the result in, and \`receipts rerun\` says from then on when it changes.`;
+Then \`receipts accept\` accepts the result, and \`receipts rerun\` says from then on when it changes.`;
 
 /** Makes this folder a project: an empty manifest, and results left out of git. */
 export async function init(): Promise<number> {

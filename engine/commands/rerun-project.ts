@@ -5,12 +5,12 @@ import { providedByProject } from "../runs/provided-by-project.ts";
 import { projectManifest } from "./project-manifest.ts";
 import { rerun } from "./rerun.ts";
 
-type Manner = { readonly all: boolean; readonly twice: boolean; readonly json: boolean };
+type Options = { readonly all: boolean; readonly twice: boolean; readonly json: boolean };
 
 /** Executes a project's changed runs, or all of them, and returns the exit status. */
 export async function rerunProject(
   only: string | undefined,
-  { all, twice, json }: Manner,
+  { all, twice, json }: Options,
 ): Promise<number> {
   const { runs } = await projectManifest();
   if (runs.length === 0) {

@@ -12,7 +12,7 @@ import { saveShard } from "../runs/shards.ts";
 import type { Provided } from "../runs/starting/provided.ts";
 import { complain, say } from "../terminal.ts";
 
-type Manner = {
+type Options = {
   readonly provided: Provided;
   readonly twice: boolean;
   readonly json: boolean;
@@ -25,7 +25,7 @@ type Manner = {
 /** Executes the selected rows, prints the verdict on each, and returns the exit status. */
 export async function rerun(
   selection: Selection,
-  { provided, twice, json, reuse = false, save, builder }: Manner,
+  { provided, twice, json, reuse = false, save, builder }: Options,
 ): Promise<number> {
   const { manifest } = await readManifest();
   const ids = manifest.runs.map(({ id }) => id);
@@ -59,7 +59,7 @@ export async function rerun(
     );
   }
   if (canPublish(judged) && !sameText) {
-    tell("deploy-manifest.json is not in its one text: `npx receipts accept` writes it anew.");
+    tell("deploy-manifest.json is not in canonical form: `npx receipts accept` rewrites it.");
   }
   const stale = await checkMarkedFiles(done, { write: false });
   for (const sentence of stale) tell(sentence);

@@ -127,7 +127,7 @@ async function explain(place: Place, { id, change, bytes }: Changed): Promise<Ro
   return { ...change, differences, differing };
 }
 
-type Told = {
+type DeployFacts = {
   readonly commit: string | null;
   readonly deployedOn: string;
   readonly log: string | null;
@@ -141,7 +141,7 @@ export function historyWith(
     after,
     unavailable,
   }: { readonly diff: DeployDiff } & Pick<Rerun, "after" | "unavailable">,
-  told: Told,
+  facts: DeployFacts,
 ): History {
   const products = new Map(after.runs.map((run) => [run.id, run.products]));
   const { deploys } = previous?.history ?? noHistory;
@@ -151,7 +151,7 @@ export function historyWith(
       ...deploys,
       {
         manifest: diff.after,
-        ...told,
+        ...facts,
         verdicts: {
           good: after.runs.length - unavailable.size,
           unavailable: unavailable.size,

@@ -16,7 +16,7 @@ export function differencesBetween(before: Buffer, after: Buffer): Differences {
   const [left, right] = [before, after].map((bytes) => bytes.toString("utf8"));
   if (left === undefined || right === undefined) throw new Error("two texts are compared");
   const line = firstDifferentLine(left, right);
-  const [one, other] = [parsed(left), parsed(right)];
+  const [one, other] = [parsedJson(left), parsedJson(right)];
   if (one === undefined || other === undefined) return { line, differences: [], differing: 0 };
   const all = jsonDifferences(one, other);
   const differences = all.slice(0, differencesMax).map((each) => ({
@@ -27,7 +27,7 @@ export function differencesBetween(before: Buffer, after: Buffer): Differences {
   return { line, differences, differing: all.length };
 }
 
-function parsed(text: string): unknown {
+export function parsedJson(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {

@@ -52,7 +52,7 @@ export async function writeComment(
       else await ask(place, "POST", `${issue}/${place.pullRequest}/comments`, { body });
       return "written";
     } catch (error) {
-      const seconds = error instanceof Passing ? error.seconds * tries : Number.POSITIVE_INFINITY;
+      const seconds = error instanceof Retryable ? error.seconds * tries : Number.POSITIVE_INFINITY;
       if (tries === triesMax || seconds > waitSeconds.longest) throw error;
       await wait(seconds * 1000);
     }
@@ -100,7 +100,7 @@ async function ownComment(place: CommentPlace): Promise<number | undefined> {
 }
 
 /** A temporary failure, to be retried after `seconds`. */
-class Passing extends Refused {
+class Retryable extends Refused {
   readonly seconds: number;
 
   constructor(status: number, message: string, seconds: number) {
@@ -128,7 +128,7 @@ async function ask(
     })
     .then(async (response) => ({ message: response.message, text: await response.readBody() }))
     .catch((error: unknown) => {
-      throw new Passing(0, `${api} did not answer: ${String(error)}`, waitSeconds.failed);
+      throw new Retryable(0, `${api} did not answer: ${String(error)}`, waitSeconds.failed);
     });
   const { statusCode: status = 0, headers } = message;
   if (status >= 200 && status < 300) {
@@ -137,11 +137,11 @@ async function ask(
   }
   const said = `${verb} ${path.replace(/\?.*/, "")}: ${status} ${reasonIn(answer)}`;
   const limited = headers["retry-after"] ?? (status === 429 ? waitSeconds.limited : undefined);
-  if (limited !== undefined) throw new Passing(status, said, Number(limited));
+  if (limited !== undefined) throw new Retryable(status, said, Number(limited));
   if (headers["x-ratelimit-remaining"] === "0" && status === 403) {
     throw new Refused(status, `${said}; this token has no requests left for now`);
   }
-  if (status >= 500) throw new Passing(status, said, waitSeconds.failed);
+  if (status >= 500) throw new Retryable(status, said, waitSeconds.failed);
   throw new Refused(status, said);
 }
 

@@ -1,4 +1,4 @@
-import type { NamedText } from "@receipts/command-line/handed-files.ts";
+import type { NamedText } from "@receipts/command-line/memory-files.ts";
 import { runOverFiles } from "@receipts/command-line/run-over-files.ts";
 import { thisMachine } from "../commands/this-machine.ts";
 import type { LedgerNeeds } from "../commands/world.ts";

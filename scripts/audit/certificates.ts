@@ -4,31 +4,23 @@ import type { ResultCheck } from "receipts/audit/audit-further.ts";
 import { artifactName, problem, readPublished, writeInto } from "receipts/audit/published-copy.ts";
 import { execute, plainSurroundings } from "receipts/runs/execute.ts";
 import type { Program } from "receipts/runs/starting/program.ts";
-import { bundlePrograms } from "../programs/bundle.ts";
-import { asProgram } from "../programs/provided.ts";
+import { type Provided, programsOf } from "receipts/runs/starting/provided.ts";
 
 /** The schemas of documents that carry a certificate. */
 const certified: readonly unknown[] = ["yichus.admission/1", "yichus.admission/2"];
 
 /** Checks the certificates in a copy with `yichus verify-certificate`, which is bundled when first needed. */
-export function certificateCheck(): ResultCheck {
-  let bundled: Promise<string> | undefined;
-  const program = async () => {
-    bundled ??= bundlePrograms(["yichus"]).then((programs) => programs.get("yichus") ?? "");
-    return asProgram(await bundled);
-  };
+export function certificateCheck(provided: Provided): ResultCheck {
+  let programs: ReturnType<typeof programsOf> | undefined;
   return {
     gap: "certificates",
     async check(place, run, folder) {
-      if (certificatesOf(run) === 0) return [];
-      return verifyCertificates(place, run, { program: await program(), folder });
+      if (!run.products.some(({ schema }) => certified.includes(schema))) return [];
+      const verifier = verification("");
+      programs ??= programsOf([verifier], provided);
+      return verifyCertificates(place, run, { program: (await programs).of(verifier), folder });
     },
   };
-}
-
-/** Counts the products of a run that carry a certificate. */
-function certificatesOf({ products }: Run): number {
-  return products.filter(({ schema }) => certified.includes(schema)).length;
 }
 
 /** Checks each certificate of a run as it lies in the copy; returns those that do not hold. */

@@ -2,20 +2,16 @@ import { spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import os from "node:os";
 import path from "node:path";
-import type { Manifest, Run } from "@receipts/formats/manifest.ts";
+import type { Run } from "@receipts/formats/manifest.ts";
 import { auditText, folderPlace } from "receipts/audit/audit.mjs";
 import { auditFurther } from "receipts/audit/audit-further.ts";
-import { thisBuilder } from "receipts/publishing/builders.ts";
-import { sinceDeploy } from "receipts/publishing/previous.ts";
-import { publish } from "receipts/publishing/publish.ts";
+import { publishCopy } from "receipts/publishing/copy.testing.ts";
 import { rowOf } from "receipts/runs/compare.ts";
 import { type Execution, execute } from "receipts/runs/execute.ts";
 import { readManifest } from "receipts/runs/manifest-file.ts";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { ownParts } from "../pages/own-parts.ts";
 import { inRoot } from "../paths.ts";
-import { bundlePrograms } from "../programs/bundle.ts";
-import { asProgram, provided } from "../programs/provided.ts";
+import { provided } from "../programs/provided.ts";
 import { certificateCheck } from "./certificates.ts";
 
 // The real solver over the real sample; then copies that were forged whole, digests and all.
@@ -23,38 +19,32 @@ import { certificateCheck } from "./certificates.ts";
 const scratch = mkdtempSync(path.join(os.tmpdir(), "receipts-rerun-test-"));
 afterAll(() => rmSync(scratch, { recursive: true, force: true }));
 
+// Bundling takes longer than an audit, so all copies share one bundle.
+const programs = await provided.programs(new Set(["yichus"]));
+const bundled = { ...provided, programs: async () => programs };
+
 let planned: Run;
 let honest: Execution;
 
 beforeAll(async () => {
   const { manifest } = await readManifest();
   const found = manifest.runs.find(({ id }) => id === "admission/escrow");
-  const program = (await bundlePrograms(["yichus"])).get("yichus");
+  const program = programs.get("yichus")?.program;
   if (found === undefined || program === undefined) throw new Error("no admission to publish");
   planned = found;
-  honest = await execute(planned, asProgram(program));
+  honest = await execute(planned, program);
 });
 
 /** Publishes an execution as if it had happened, and audits that copy as a person does. */
 async function auditOf(execution: Execution, after?: (folder: string) => void) {
   const folder = mkdtempSync(path.join(scratch, "copy-"));
   const row = { ...rowOf(planned, execution), exitCode: execution.exitCode };
-  const manifest: Manifest = { schema: "receipts.manifest/1", runs: [row] };
-  const executions = new Map([[planned.id, execution]]);
-  const executed = { executions, unavailable: new Map(), after: manifest };
-  const since = await sinceDeploy(undefined, executed);
-  const builders = thisBuilder({ before: manifest, judged: [] });
-  await publish(folder, executed, {
-    startedOn: new Date(0),
-    since,
-    builders,
-    own: await ownParts(new Map()),
-  });
+  await publishCopy(folder, [[row, execution]]);
   after?.(folder);
   const told: string[] = [];
   const report = await auditFurther(await folderPlace(folder), {
-    provided,
-    checks: [certificateCheck()],
+    provided: bundled,
+    checks: [certificateCheck(bundled)],
     rerun: true,
     digests: {},
     signatures: undefined,

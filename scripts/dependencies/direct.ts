@@ -8,8 +8,8 @@ type Direct = {
   readonly name: string;
   readonly version: string;
   readonly licence: string;
-  /** Its installed size; undefined where this machine did not install it. */
-  readonly bytes: number | undefined;
+  /** Where it is installed, from the top of the repository. */
+  readonly folder: string;
   /** Why the project needs it; undefined when `reasons.json` does not say. */
   readonly reason: string | undefined;
 };
@@ -24,7 +24,7 @@ export type Dependencies = {
   readonly unneeded: readonly string[];
 };
 
-const lockSchema = z.object({
+export const lockSchema = z.object({
   packages: z.record(
     z.string(),
     z.object({
@@ -35,6 +35,7 @@ const lockSchema = z.object({
       dependencies: z.record(z.string(), z.string()).optional(),
       devDependencies: z.record(z.string(), z.string()).optional(),
       optionalDependencies: z.record(z.string(), z.string()).optional(),
+      peerDependencies: z.record(z.string(), z.string()).optional(),
     }),
   ),
 });
@@ -70,7 +71,7 @@ export function dependencies({ lock, reasons }: Checked): Dependencies {
   return {
     direct: [...places].sort(byName).map(([name, at]): Direct => {
       const { version = "?", license = "?" } = packages[at] ?? {};
-      return { name, version, licence: license, bytes: bytesIn(inRoot(at)), reason: why[name] };
+      return { name, version, licence: license, folder: at, reason: why[name] };
     }),
     transitive: foreign.length - places.size,
     installing: foreign
@@ -100,7 +101,7 @@ function nameAt(at: string): string {
 }
 
 /** Returns the size of a package without its nested `node_modules`. */
-function bytesIn(folder: string): number | undefined {
+export function bytesIn(folder: string): number | undefined {
   if (!existsSync(folder)) return undefined;
   let bytes = 0;
   for (const entry of readdirSync(folder, { withFileTypes: true })) {

@@ -21,7 +21,7 @@ export function installWhereUsed(folder: string, what: string): string {
   );
   const { status } = spawnSync("npm", ["ci"], { cwd: inRoot(folder), stdio: "inherit" });
   if (status !== 0)
-    throw new Error(`npm could not install ${what} in ${folder}; see its words above`);
+    throw new Error(`npm could not install ${what} in ${folder}; see its output above`);
   writeFileSync(marker, lock);
   return packages;
 }

@@ -4,22 +4,11 @@ import path from "node:path";
 import semver from "semver";
 import * as z from "zod";
 import { inRoot } from "../paths.ts";
+import { lockSchema } from "./direct.ts";
 
 // Finds dependencies that are requested by a tag such as `latest`. npm resolves tags on every install
 // and refuses a lock file that no longer agrees, so one of them can break `npm ci` on any day.
 
-const asked = z.record(z.string(), z.string()).optional();
-const lockSchema = z.object({
-  packages: z.record(
-    z.string(),
-    z.object({
-      dependencies: asked,
-      devDependencies: asked,
-      optionalDependencies: asked,
-      peerDependencies: asked,
-    }),
-  ),
-});
 type Overrides = { readonly [name: string]: string | Overrides };
 const overridesSchema: z.ZodType<Overrides> = z.lazy(() =>
   z.record(z.string(), z.union([z.string(), overridesSchema])),

@@ -150,7 +150,7 @@ function conditionChanges(node: ts.Node): readonly Change[] {
   const isRepeated = !ts.isIfStatement(node.parent) && !ts.isConditionalExpression(node.parent);
   return [
     ...(isRepeated ? [] : [changed(node, "true")]),
-    ...(isAskedForCondition(node) ? [] : [changed(node, "false")]),
+    ...(isUndefinedGuard(node) ? [] : [changed(node, "false")]),
   ];
 }
 
@@ -163,7 +163,7 @@ function isCondition(node: ts.Node): boolean {
 }
 
 /** Recognizes `if (it === undefined) throw …`, which only satisfies the type checker. */
-function isAskedForCondition(node: ts.Node): boolean {
+function isUndefinedGuard(node: ts.Node): boolean {
   const { parent } = node;
   return (
     ts.isIfStatement(parent) &&
@@ -173,7 +173,7 @@ function isAskedForCondition(node: ts.Node): boolean {
 }
 
 /** Recognizes the fallback in `a[i] ?? x` or `a?.b ?? x`, which only satisfies the type checker. */
-export function isAskedFor(node: ts.Node): boolean {
+export function isTypeFallback(node: ts.Node): boolean {
   const { parent } = node;
   if (!ts.isBinaryExpression(parent) || parent.right !== node) return false;
   if (parent.operatorToken.kind !== ts.SyntaxKind.QuestionQuestionToken) return false;

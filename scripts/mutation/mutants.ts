@@ -1,5 +1,5 @@
 import ts from "typescript";
-import { type Change, changesOf, isAskedFor } from "./changes.ts";
+import { type Change, changesOf, isTypeFallback } from "./changes.ts";
 
 /** A source file with one fault. */
 export type Mutant = {
@@ -86,7 +86,7 @@ function isLeftAlone(node: ts.Node): boolean {
     ts.isInterfaceDeclaration(node) ||
     ts.isTypeAliasDeclaration(node) ||
     ts.isThrowStatement(node) ||
-    isAskedFor(node) ||
+    isTypeFallback(node) ||
     (ts.isPropertyName(node) && isName(node)) ||
     isHalfTemplate(node)
   );

@@ -1,7 +1,7 @@
 import { mkdirSync } from "node:fs";
 import os from "node:os";
 import path from "node:path";
-import { type Context, evaluated, interpolated, type Value } from "./expression.ts";
+import { type Context, evaluated, interpolatedAll, type Value } from "./expression.ts";
 import { isWanted, runStep, type StepResult, type Surroundings } from "./steps.ts";
 import { type Job, needsGitHub, readWorkflow, type Workflow } from "./workflow-file.ts";
 
@@ -131,20 +131,13 @@ function runJob(
     if (!result.ok) options.tell(`step ${index + 1} of ${name} failed`);
     if (!result.ok && step["continue-on-error"] !== true) isOk = false;
   }
-  const own = Object.entries(job.outputs ?? {}).map(([key, text]) => [
-    key,
-    interpolated(text, context),
-  ]);
-  handed.set(name.replace(/-\d+$/, ""), Object.fromEntries(own));
+
+  handed.set(name.replace(/-\d+$/, ""), interpolatedAll(job.outputs, context));
   return isOk;
 }
 
 /** Returns a hosted runner's environment. Only `PATH` and `HOME` come from the caller. */
 function environmentOf(env: Named["env"], context: Context): Readonly<Record<string, string>> {
-  const own = Object.entries(env ?? {}).map(([key, value]) => [
-    key,
-    interpolated(String(value), context),
-  ]);
   return {
     PATH: process.env["PATH"] ?? "",
     HOME: os.homedir(),
@@ -152,7 +145,7 @@ function environmentOf(env: Named["env"], context: Context): Readonly<Record<str
     GITHUB_ACTIONS: "true",
     GITHUB_REPOSITORY: names["github.repository"] ?? "",
     GITHUB_REPOSITORY_OWNER: names["github.repository_owner"] ?? "",
-    ...Object.fromEntries(own),
+    ...interpolatedAll(env, context),
   };
 }
 

@@ -94,3 +94,12 @@ export function interpolated(text: string, context: Context): string {
     return typeof value === "object" ? JSON.stringify(value) : String(value);
   });
 }
+
+/** Interpolates each value of a mapping such as `env` or `with`. */
+export function interpolatedAll(
+  values: Readonly<Record<string, Value>> | undefined,
+  context: Context,
+): Readonly<Record<string, string>> {
+  const entries = Object.entries(values ?? {});
+  return Object.fromEntries(entries.map(([name, it]) => [name, interpolated(String(it), context)]));
+}

@@ -2,7 +2,7 @@ import { spawnSync } from "node:child_process";
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { inRoot } from "../paths.ts";
-import { type Context, evaluated, interpolated, isTrue } from "./expression.ts";
+import { type Context, evaluated, interpolated, interpolatedAll, isTrue } from "./expression.ts";
 import { type Action, readAction, type Step } from "./workflow-file.ts";
 
 // Runs workflow steps locally, with stand-ins for the GitHub actions that they use.
@@ -61,23 +61,13 @@ function outputsIn(text: string): Readonly<Record<string, string>> {
 /** Runs one step, or does what its action does where that needs no GitHub. */
 export function runStep(step: Step, surroundings: Surroundings): StepResult {
   const { context, environment, tell } = surroundings;
-  const env = Object.fromEntries(
-    Object.entries(step.env ?? {}).map(([name, value]) => [
-      name,
-      interpolated(String(value), context),
-    ]),
-  );
+  const env = interpolatedAll(step.env, context);
   if (step.run !== undefined) {
     tell(`$ ${step.run.trim()}`);
     return runText(step.run, { ...environment, ...env }, surroundings);
   }
   const [action = ""] = (step.uses ?? "").split("@");
-  const given = Object.fromEntries(
-    Object.entries(step.with ?? {}).map(([name, value]) => [
-      name,
-      interpolated(String(value), context),
-    ]),
-  );
+  const given = interpolatedAll(step.with, context);
   const act = actions[action];
   if (act === undefined) throw new Error(`${action} has no counterpart here`);
   tell(`${action} ${given["name"] ?? given["pattern"] ?? ""}`);

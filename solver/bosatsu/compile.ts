@@ -70,7 +70,7 @@ export function compile(
   };
   for (const syntax of packages) compilePackage(state, syntax);
   for (const syntax of partly) typeReadPart(state, syntax);
-  const problems = notTooMany(withoutRepeats(state.problems));
+  const problems = truncated(withoutRepeats(state.problems));
   return {
     packages: [...state.checked.values()],
     problems,
@@ -195,7 +195,7 @@ export const problemsMax = 1000;
  * Cuts the list at `problemsMax` and adds an entry that counts the rest. That entry is a lint if all
  * the rest are.
  */
-function notTooMany(problems: readonly Problem[]): readonly Problem[] {
+function truncated(problems: readonly Problem[]): readonly Problem[] {
   const left = problems.slice(problemsMax);
   const error = left.find((problem) => !isLint(problem));
   const next = error ?? left[0];

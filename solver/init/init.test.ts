@@ -1,7 +1,7 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { handedFiles } from "@receipts/command-line/handed-files.ts";
+import { memoryFiles } from "@receipts/command-line/memory-files.ts";
 import { afterAll, expect, test } from "vitest";
 import { hunt } from "../admission/hunt/hunt.ts";
 import { withOwn } from "../admission/judge.ts";
@@ -51,7 +51,7 @@ test("what is watched is done again after a save", async () => {
   writeFileSync(path, "1");
   const seen: string[] = [];
   const stopped = new Error("seen twice");
-  const world = { files: handedFiles([]), error: () => undefined };
+  const world = { files: memoryFiles([]), error: () => undefined };
   const ended = watching([path], world, async () => {
     seen.push(readFileSync(path, "utf8"));
     if (seen.length === 2) throw stopped;

@@ -105,7 +105,10 @@ export function rename(
   }
   const old = defined.text;
   if (!/^[A-Za-z]\w*$/.test(old) || !/^[A-Za-z]\w*$/.test(name)) {
-    return { ok: false, why: `\`${name}\` is no name: a letter, then letters, digits and \`_\`.` };
+    return {
+      ok: false,
+      why: `\`${name}\` is not a valid name: use a letter, then letters, digits and \`_\`.`,
+    };
   }
   if (isUpper(old) !== isUpper(name)) {
     const case_ = isUpper(old) ? "capital" : "small";
@@ -135,7 +138,7 @@ function newFault(
   const before = diagnose(sources).map(({ code }) => code);
   for (const { code, file, line, message } of after) {
     const known = before.indexOf(code);
-    if (known === -1) return `That cannot be: ${file.split("/").at(-1)}:${line}: ${message}`;
+    if (known === -1) return `Cannot rename: ${file.split("/").at(-1)}:${line}: ${message}`;
     before.splice(known, 1);
   }
   return undefined;

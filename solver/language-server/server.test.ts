@@ -138,7 +138,7 @@ test("a name is changed in three files at once, and not into one that is taken",
     position: after(textOf("ledger.bosatsu"), "\nstruct "),
   };
   const taken = editor.sendRequest("textDocument/rename", { ...request, newName: "Dict" });
-  await expect(taken).rejects.toThrow(/That cannot be/);
+  await expect(taken).rejects.toThrow(/Cannot rename/);
   await expect(
     editor.sendRequest("textDocument/rename", { ...request, newName: "transfer" }),
   ).rejects.toThrow(/capital letter/);

@@ -7,8 +7,8 @@ import { historyFile, readHistory, writeHistory } from "./history.ts";
 
 const historyMax = 1000;
 
-const welcome = `An expression is worked out, and a definition is kept: x = 1, def f(n): n.add(x), from P import y.
-:type EXPRESSION says a type, :forget drops what was defined, :quit or Ctrl-D ends.
+const welcome = `Type an expression to evaluate it, or a definition to keep it: x = 1, def f(n): n.add(x), from P import y.
+:type EXPRESSION shows a type, :forget drops your definitions, :quit or Ctrl-D ends.
 `;
 
 /** Runs the REPL. Expressions are evaluated in the scope of the last source given. */

@@ -1,4 +1,4 @@
-import { handedFiles } from "@receipts/command-line/handed-files.ts";
+import { memoryFiles } from "@receipts/command-line/memory-files.ts";
 import { expect, test } from "vitest";
 import { readSources } from "./sources.ts";
 import { yichusOver } from "./yichus.testing.ts";
@@ -112,7 +112,7 @@ test("what cannot be read is said for each path, with status 2", async () => {
 
 test("sources: sorted by code unit, each once, hidden folders left out", () => {
   const names = ["b", "B", "a/z", ".git/x", "node_modules/y"].map((name) => `@/${name}.bosatsu`);
-  const files = handedFiles([...names, "@/notes.txt"].map((name) => ({ name, text: "" })));
+  const files = memoryFiles([...names, "@/notes.txt"].map((name) => ({ name, text: "" })));
   const reading = readSources(files, ["@/", "@/./b.bosatsu"]);
   if (!reading.ok) throw new Error(reading.faults.join());
   const read = reading.sources.map(({ path }) => path);

@@ -1,4 +1,4 @@
-import { handedFiles } from "@receipts/command-line/handed-files.ts";
+import { memoryFiles } from "@receipts/command-line/memory-files.ts";
 import { decodeBatch } from "@receipts/formats/batch.ts";
 import { decodeDeferred } from "@receipts/formats/deferred.ts";
 import { certify } from "../../solver/certificate/certificate.ts";
@@ -59,7 +59,7 @@ const certificate: Subject = {
     const status = verifyCertificate(
       { file: "r.json" },
       {
-        files: handedFiles([{ name: "r.json", text }]),
+        files: memoryFiles([{ name: "r.json", text }]),
         out: (words) => {
           said.out += words;
         },

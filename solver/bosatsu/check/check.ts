@@ -3,7 +3,7 @@ import type { ResolvedPackage } from "../tree/core.ts";
 import type { Phase } from "../tree/phase.ts";
 import type { Problem, ProblemData } from "../tree/problem.ts";
 import type { Region } from "../tree/source.ts";
-import { checkCustoms } from "./lints/customs.ts";
+import { checkImportsAndExports } from "./lints/imports-exports.ts";
 import { checkShadows } from "./lints/shadow.ts";
 import { checkTodos } from "./lints/todo.ts";
 import { checkUnused } from "./lints/unused.ts";
@@ -33,7 +33,7 @@ export function check(resolved: ResolvedPackage, imports: Imports): Phase<Checke
       ...checkRecursion(product, imports),
       ...checkShadows(product),
       ...checkTodos(resolved),
-      ...checkCustoms(product),
+      ...checkImportsAndExports(product),
       ...checkUnusedTopLevels(product),
     ],
   };

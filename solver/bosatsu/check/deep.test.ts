@@ -3,7 +3,7 @@ import type { CheckedPackage } from "../tree/checked.ts";
 import type { Expr } from "../tree/core.ts";
 import { intType, predef } from "../tree/type.ts";
 import { checkedPredef } from "./checked.testing.ts";
-import { checkCustoms } from "./lints/customs.ts";
+import { checkImportsAndExports } from "./lints/imports-exports.ts";
 import { checkShadows } from "./lints/shadow.ts";
 import { checkUnused } from "./lints/unused.ts";
 import { checkUnusedTopLevels } from "./lints/unused-top-level.ts";
@@ -101,7 +101,7 @@ for (const [name, value] of shapes) {
     expect(checkTotality(checked, imports)).toEqual([]);
     expect(checkRecursion(checked, imports)).toEqual([]);
     expect(checkShadows(checked)).toEqual([]);
-    expect(checkCustoms(checked)).toEqual([]);
+    expect(checkImportsAndExports(checked)).toEqual([]);
     expect(checkUnusedTopLevels(checked)).toEqual([]);
     const unused = checkUnused(checked.resolved).length;
     // Only the last of the names that patterns bind is not used by the next one.

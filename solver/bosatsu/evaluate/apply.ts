@@ -109,7 +109,7 @@ function enterTwo(of: Operand, a: Operand, b: Operand): Run {
 
 function enterMany(of: Operand, args: readonly Operand[]): Run {
   const pass = passing(args);
-  const ask = asking(args);
+  const ask = hostCall(args);
   let host: Fn | undefined;
   let known: Closure["closure"] | undefined;
   return (frame, captured) => {
@@ -157,7 +157,7 @@ function applyTwo(of: Operand, a: Operand, b: Operand): Run {
 
 function applyMany(of: Operand, args: readonly Operand[]): Run {
   const pass = passing(args);
-  const ask = asking(args);
+  const ask = hostCall(args);
   return (frame, captured) => {
     const fn = asFn(read(of, frame, captured));
     if (!isClosure(fn)) return ask(fn, frame, captured);
@@ -171,7 +171,7 @@ function applyMany(of: Operand, args: readonly Operand[]): Run {
 type Ask = (host: Fn, frame: Frame, captured: Captured) => Value;
 
 /** Calls a host's function. */
-function asking(args: readonly Operand[]): Ask {
+function hostCall(args: readonly Operand[]): Ask {
   const [a, b, c] = args;
   if (a && b && c && args.length === 3) {
     return (host, frame, captured) =>

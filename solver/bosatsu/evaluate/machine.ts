@@ -1,5 +1,5 @@
 import type { Fn, PendingCall, Resumption, Value } from "../tree/value.ts";
-import { enterPrologue } from "./close.ts";
+import { enterPrologue } from "./closure.ts";
 import {
   asFn,
   type Branch,

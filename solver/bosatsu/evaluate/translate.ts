@@ -6,7 +6,7 @@ import type { External, Value } from "../tree/value.ts";
 import { applyCode, applySelfCode } from "./apply.ts";
 import { blockCode } from "./block.ts";
 import { againCode, constructCode, constructorValue, externalCode, listCode } from "./call.ts";
-import { functionCode as closureCode } from "./close.ts";
+import { functionCode as closureCode } from "./closure.ts";
 import { asFn, type Code, constantCode, type Run } from "./code.ts";
 import { type Constructors, constructorOf } from "./constructors.ts";
 import { type Inlinable, inlinedMax, slotsMax } from "./inline.ts";

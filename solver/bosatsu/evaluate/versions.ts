@@ -80,11 +80,11 @@ function put(values: (Value | undefined)[], number: number, value: Value | undef
 
 function newestOf(version: Version): Newest {
   const { state } = version;
-  return state.tag === "newest" ? state : turned(version);
+  return state.tag === "newest" ? state : reroot(version);
 }
 
 /** Makes a version the newest of its line. */
-function turned(version: Version): Newest {
+function reroot(version: Version): Newest {
   const way: Version[] = [];
   let end = version;
   while (end.state.tag === "older") {

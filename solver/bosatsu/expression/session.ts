@@ -5,7 +5,7 @@ import { typeText } from "../report/type-text.ts";
 import { isLint } from "../tree/problem.ts";
 import { plainSource, type Source } from "../tree/source.ts";
 import { ask } from "./ask.ts";
-import { workOut } from "./work-out.ts";
+import { evaluateExpression } from "./evaluate-expression.ts";
 
 /**
  * The state of a REPL: its sources, with new definitions appended to the last, and any unfinished
@@ -23,22 +23,22 @@ export type Answer = {
 /** Handles one line of REPL input: a definition, an import, an expression or a `:command`. */
 export function answerLine(session: Session, line: string, trace: (line: string) => void): Answer {
   const { sources, begun } = session;
-  const said = begun === "" ? line : `${begun}\n${line}`;
+  const input = begun === "" ? line : `${begun}\n${line}`;
   const done: Session = { sources, begun: "" };
-  if (said.trim() === "") return { session: done };
-  if (said.trim() === ":forget") return { session: { sources: [], begun: "" } };
-  const [, typed] = /^:type\s+([\s\S]+)$/.exec(said.trim()) ?? [];
-  if (typed === undefined && said.startsWith(":")) {
+  if (input.trim() === "") return { session: done };
+  if (input.trim() === ":forget") return { session: { sources: [], begun: "" } };
+  const [, typed] = /^:type\s+([\s\S]+)$/.exec(input.trim()) ?? [];
+  if (typed === undefined && input.startsWith(":")) {
     return { session: done, fault: "There are :type EXPRESSION, :forget and :quit.\n" };
   }
   // A line that opens a block goes on until an empty one.
   if (line.trim() !== "" && (begun !== "" || /[:([{=]$|->$|\\$/.test(line.trimEnd()))) {
-    return { session: { sources, begun: said } };
+    return { session: { sources, begun: input } };
   }
   if (typed !== undefined) return { session: done, ...typeOf(sources, typed) };
-  const defined = define(sources, said);
+  const defined = define(sources, input);
   if (defined !== undefined) return { ...defined, session: { ...done, ...defined.session } };
-  return { session: done, ...workOut(sources, said.trim(), trace) };
+  return { session: done, ...evaluateExpression(sources, input.trim(), trace) };
 }
 
 function typeOf(sources: readonly Source[], expression: string): Pick<Answer, "text" | "fault"> {
@@ -53,17 +53,17 @@ const definition =
 /** Adds a definition or an import to the last source; undefined where the text is neither. */
 function define(
   sources: readonly Source[],
-  said: string,
+  input: string,
 ): (Omit<Answer, "session"> & { readonly session: Partial<Session> }) | undefined {
   const last = sources.at(-1);
   if (last === undefined) return undefined;
   const { text } = plainSource(last);
-  const [, from, names] = /^from\s+([\w/]+)\s+import\s+(.+)$/.exec(said.trim()) ?? [];
-  let added = `${text.trimEnd()}\n${said.trimEnd()}\n`;
+  const [, from, names] = /^from\s+([\w/]+)\s+import\s+(.+)$/.exec(input.trim()) ?? [];
+  let added = `${text.trimEnd()}\n${input.trimEnd()}\n`;
   if (from !== undefined && names !== undefined) {
     const edit = importEdit(text, { name: names, from });
     added = text.slice(0, edit.at) + edit.text + text.slice(edit.at);
-  } else if (!definition.test(said)) {
+  } else if (!definition.test(input)) {
     return undefined;
   }
   const changed = [...sources.slice(0, -1), { path: last.path, text: added }];

@@ -40,11 +40,11 @@ const habits: readonly Habit[] = [
   { before: /(?:^|\W)not[ \t]+$/, hint: "`not` is a function: `not(a)`." },
   {
     before: /^\s*for[ \t]+$/,
-    hint: "No loop does something again and again. Make a list, `[f(x) for x in xs]`, or one value of all: `xs.foldl_List(start, (sum, x) -> ...)`.",
+    hint: "There is no `for` statement. Build a list with `[f(x) for x in xs]`, or fold one: `xs.foldl_List(start, (sum, x) -> ...)`.",
   },
   {
     before: /^\s*while[ \t]+$/,
-    hint: "What repeats is a `def` that calls itself: take a parameter apart with `loop`, and call it with a smaller one.",
+    hint: "There is no `while`. Write a `def` that calls itself: take a parameter apart with `loop`, and call it with a smaller one.",
   },
   {
     before: /(?:^|\s)switch[ \t]+$/,
@@ -88,6 +88,6 @@ const habits: readonly Habit[] = [
   {
     before: /\S[ \t]+$/,
     here: /^in [^:]*$/m,
-    hint: "Whether a list has a literal asks `xs matches [*_, 1, *_]`.",
+    hint: "To test whether a list contains a literal, write `xs matches [*_, 1, *_]`.",
   },
 ];

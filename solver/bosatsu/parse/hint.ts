@@ -18,7 +18,7 @@ export function sureHintAt(text: string, at: number): string | undefined {
   if (/^[\u201C\u201D\u2018\u2019]/.test(here)) {
     return "Strings stand between straight quotes, `\"` or `'`.";
   }
-  if (here.startsWith(";")) return "Nothing ends a statement but the end of its line.";
+  if (here.startsWith(";")) return "A statement ends with its line: remove the semicolon.";
   if (/^_[a-zA-Z0-9]/.test(here)) {
     return "A name begins with a letter. `_` alone is the pattern that matches anything.";
   }
@@ -90,7 +90,7 @@ const withinLine: readonly Likely[] = [
   {
     here: /^\[/,
     before: /[\w)\]}]$/,
-    hint: "Brackets look nothing up. Take a list apart with `match`: `[first, *rest]`. A `Dict` has `get_key`, and `Bosatsu/Collection/Array` has `get_Array`.",
+    hint: "There is no indexing with brackets. Take a list apart with `match`: `[first, *rest]`. A `Dict` has `get_key`, and `Bosatsu/Collection/Array` has `get_Array`.",
   },
   {
     here: /^["']/,

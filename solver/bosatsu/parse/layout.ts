@@ -116,7 +116,7 @@ export function refuseMixedIndent(
   fail(cursor, `the white space of the lines above, ${name(indent[same])}`, {
     at: line.at - line.indent.length + same,
     found: name(line.indent[same]),
-    hint: "Indents are compared as text: a tab is no number of spaces. Use one of them throughout.",
+    hint: "Indents are compared as text: a tab never equals spaces. Use one of them throughout.",
   });
 }
 

@@ -58,7 +58,7 @@ function tooLong({ path, text }: Source): Problem {
     expected: `a file of at most ${sourceLengthMax} characters`,
     found: String(text.length),
     inside: undefined,
-    hint: "Take the package apart.",
+    hint: "Split the package into smaller ones.",
     path,
     region: { start: 0, end: 0 },
   };

@@ -74,7 +74,7 @@ function failStatement(cursor: Cursor): never {
   return fail(cursor, "a statement", {
     at: start,
     found: "an expression",
-    hint: "At the left edge stand only named things: write `name = ...` before it.",
+    hint: "A top-level expression needs a name: write `name = ...` before it.",
   });
 }
 

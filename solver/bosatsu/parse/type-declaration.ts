@@ -27,7 +27,7 @@ const fieldBrackets: Brackets = {
   close: ")",
   construct: "the fields",
   required: "a field",
-  emptyHint: "What has no fields has no parentheses either.",
+  emptyHint: "Leave out the parentheses if there are no fields.",
 };
 
 /** Parses a `struct`, starting at the keyword. */

@@ -92,7 +92,7 @@ function variableHint(actual: Type, expected: Type): string | undefined {
   if (!variable.existential) {
     return `\`${variable.name}\` stands for any type that the caller likes, so nothing may be assumed about it.`;
   }
-  return "A type that a value hides is like no other, not even like one that another value hides.";
+  return "An existential type differs from every other type, including that of another value.";
 }
 
 function hintOf(because: Because): string | undefined {

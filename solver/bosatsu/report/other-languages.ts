@@ -41,8 +41,7 @@ const compared = (written: string, pattern: string) =>
     `(a, b) -> cmp_Int(a, b) matches ${pattern}`,
   );
 
-const rebound = (fn: string) =>
-  `No value changes. Give the name to another one: \`x = x.${fn}(1)\`.`;
+const rebound = (fn: string) => `Values are immutable. Bind the name again: \`x = x.${fn}(1)\`.`;
 
 const signs: ReadonlyMap<string, string> = new Map([
   [
@@ -81,7 +80,7 @@ const signs: ReadonlyMap<string, string> = new Map([
   ],
 ]);
 
-const nothing = "There is no value for nothing: use an `Option`, with `None` and `Some(value)`.";
+const nothing = "There is no null: use an `Option`, with `None` and `Some(value)`.";
 const printed =
   "A program prints through a `Prog`: `from Bosatsu/IO/Std import println`. To see a value, run `yichus eval`.";
 const raised =
@@ -89,7 +88,7 @@ const raised =
 const measured = "`length_List(xs)` counts a list, `length_String(s)` the characters of a text.";
 
 const mapped =
-  "`xs.map_List(f)` or `[f(x) for x in xs]` makes a list of another; an `Option` is a `match`.";
+  "`xs.map_List(f)` or `[f(x) for x in xs]` maps a list; for an `Option`, use `match`.";
 const folded = "`xs.foldl_List(0, add)` adds up a list, or makes another value of all its items.";
 const longer = "`[*xs, x]` is a list with one item more.";
 const spelled = `\`int_to_String(n)\` makes text of a number; inside of a text it is \`\${...}\`.`;
@@ -113,7 +112,7 @@ const words: ReadonlyMap<string, string> = new Map([
   ["to_string", spelled],
   ["show", spelled],
   ["map", mapped],
-  ["filter", "`[x for x in xs if keeps(x)]` is a list of some items of another."],
+  ["filter", "`[x for x in xs if keeps(x)]` filters a list."],
   ["sum", folded],
   ["fold", folded],
   ["foldl", folded],

@@ -43,7 +43,7 @@ function missingWords(problem: ProblemOf<"NonTotalMatch">): Words {
   const subject = subjects.get(origin) ?? "This pattern";
   if (undecided) {
     return say(
-      `${subject} is too entangled to see whether it takes every value.`,
+      `${subject} is too complex to check that it covers every value.`,
       "Add a last branch `case _:`, or take the value apart in two steps.",
     );
   }

@@ -52,7 +52,7 @@ function text(because: Exclude<Because, { readonly from: "branch" }>, types: Tex
     case "alternative":
       return `${quoted(because.name)} is ${actual} in this alternative, but ${expected} in the first one.`;
     case "call":
-      return `This is called with ${counted(because.count, "argument")}, but it is no function: it is ${actual}.`;
+      return `This is called with ${counted(because.count, "argument")}, but it is not a function: it is ${actual}.`;
     case "parameter":
       return `${quoted(because.name)} is written as ${expected}, but what is passed for it here is ${actual}.`;
     case "recursion":

@@ -56,7 +56,7 @@ function placeWords({ def, why }: ProblemOf<"InvalidRecursion">): Words {
       );
     case "as-value":
       return say(
-        `\`${def}\` is handed on here without being called, and so with nothing that is smaller.`,
+        `\`${def}\` is passed as a value here, so nothing shows that its arguments get smaller.`,
         `Inside itself \`${def}\` can only be called: walk over the parts here, and call it with each.`,
       );
     case "nested-def":
@@ -99,7 +99,7 @@ function comparedWords({ def, targets }: ProblemOf<"RecursionNotLexicographic">)
   const hint =
     last === undefined
       ? undefined
-      : `Hand on a name that a \`case\` binds inside \`${last.target}\`; what is built anew or comes from a function cannot be compared with it.`;
+      : `Pass a name that a \`case\` binds inside \`${last.target}\`; what is built anew or comes from a function cannot be compared with it.`;
   return say(`\`${def}\` calls itself with ${unchanged}${compared(last)}.`, hint);
 }
 
@@ -113,7 +113,7 @@ function compared(last: TargetJudgement | undefined): string {
 
 function intWords(problem: ProblemOf<"IntRecursionObligationFailed">): Words {
   const { def, target, why } = problem;
-  const needed = `a call has to hand on a number of at least 0 that is less than \`${target}\``;
+  const needed = `a call has to pass a number of at least 0 that is less than \`${target}\``;
   if (why === "not-expressible") {
     const hint = `Give it a name, such as \`next\`, and call only where \`cmp_Int(next, 0) matches GT\` and \`cmp_Int(next, ${target}) matches LT\` hold.`;
     if (problem.unfollowed !== undefined) {
@@ -152,5 +152,5 @@ function intHint({ target, argument, fails }: ProblemOf<"IntRecursionObligationF
     return `Guard the branch with \`cmp_Int(${target}, ${limit}) matches GT\`; a \`case 0\` before it does not rule out negative numbers.`;
   }
   if (fails === "negative") return "Test before the call that it is at least 0.";
-  return `Hand on something like \`${target}.sub(1)\`, where \`${target}\` is known to be positive.`;
+  return `Pass something like \`${target}.sub(1)\`, where \`${target}\` is known to be positive.`;
 }

@@ -129,7 +129,7 @@ export const resolveWords = {
 function moreWords({ count }: { readonly count: number }): Words {
   return say(
     `There are ${counted(count, "problem")} more.`,
-    "Mend the ones above first: one mistake often leads to many others.",
+    "Fix the ones above first: one mistake often leads to many others.",
   );
 }
 

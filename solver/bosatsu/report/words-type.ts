@@ -62,7 +62,7 @@ function notPolymorphicWords({
   const found = isVariable ? "the same as another type variable" : `\`${typeText(known)}\``;
   if (isErrorOfProg(expected, variable)) {
     return say(
-      `This may end with an error of type ${found}, but it has to be \`${typeText(expected)}\`: all errors have to be handled here, since nobody is left to do it.`,
+      `This may end with an error of type ${found}, but it has to be \`${typeText(expected)}\`: all errors have to be handled here, since no caller can handle them.`,
       "Say what to do then: `program.recover(error -> ...)`. For an `IOError`, `show_error(program, 1)` of `Bosatsu/IO/Std` prints it and goes on with 1.",
     );
   }

@@ -1,7 +1,7 @@
 import type { Expr, GlobalRef } from "../tree/core.ts";
 import type { Region } from "../tree/source.ts";
 import { predef } from "../tree/type.ts";
-import { circleThrough } from "./circle.ts";
+import { circleThrough } from "./mutual-recursion.ts";
 import { nearNames } from "./near-names.ts";
 import type { ConstructorMeaning, Scope } from "./scope.ts";
 import { localOf, report, visibleValues } from "./scope.ts";

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { librarySources } from "../library/sources.ts";
+import { libraryNames } from "../library-selection.ts";
 import { parse } from "../parse/parse.ts";
-import type { ResolvedPackage } from "../tree/core.ts";
+import { shippedPackage } from "../shipped-library.ts";
 import { positionAt } from "../tree/source.ts";
 import { coreText } from "./core-text.testing.ts";
 import { orderPackages } from "./package-graph.ts";
@@ -10,14 +10,14 @@ import { resolve } from "./resolve.ts";
 /** Resolves packages in order; the last one is the one looked at. */
 function resolveLast(...texts: readonly string[]) {
   const sources = texts.map((text, index) => ({ path: `${index}`, text }));
-  const syntaxes = [...librarySources, ...sources].map((source) => {
+  const syntaxes = sources.map((source) => {
     const parsed = parse(source);
     if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems));
     return parsed.product;
   });
   const ordered = orderPackages(syntaxes);
   if (!ordered.ok) throw new Error("no order");
-  const done = new Map<string, ResolvedPackage>();
+  const done = new Map(libraryNames().map((name) => [name, shippedPackage(name).resolved]));
   for (const syntax of ordered.product) {
     const phase = resolve(syntax, done);
     if (syntax.path === sources.at(-1)?.path) return phase;

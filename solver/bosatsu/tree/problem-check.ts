@@ -7,7 +7,7 @@ export type CheckProblem =
   | TotalityProblem
   | RecursionProblem
   | IntRecursionProblem
-  | CustomsProblem
+  | ImportExportProblem
   | NameLint;
 
 /** Patterns are given as the text that one would write. */
@@ -114,7 +114,7 @@ type IntRecursionProblem = {
   readonly fails: "negative" | "not-smaller" | undefined;
 };
 
-type CustomsProblem =
+type ImportExportProblem =
   /** `export` is the item as written in the export list. */
   | { readonly code: "PrivateTypeEscape"; readonly export: string; readonly type: string }
   | {

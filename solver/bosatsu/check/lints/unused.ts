@@ -37,14 +37,14 @@ function usesIn(root: Expr): ReadonlyMap<LocalId, number> {
   const uses = new Map<LocalId, number>();
   const madeUp = new Set<Expr>();
   for (const expr of expressionsIn(root)) {
-    if (expr.tag === "match" && isMadeUp(expr)) madeUp.add(expr.scrutinee);
+    if (expr.tag === "match" && isGenerated(expr)) madeUp.add(expr.scrutinee);
     if (expr.tag === "local" && !madeUp.has(expr)) uses.set(expr.id, (uses.get(expr.id) ?? 0) + 1);
   }
   return uses;
 }
 
 /** Recognizes the generated match of a parameter against its pattern, which does not count as a use. */
-function isMadeUp({ origin, scrutinee, branches }: ExprOf<"match">): boolean {
+function isGenerated({ origin, scrutinee, branches }: ExprOf<"match">): boolean {
   if (origin !== "parameter" && origin !== "bind" && origin !== "for") return false;
   return scrutinee.tag === "local" && scrutinee.region === branches[0]?.pattern.region;
 }

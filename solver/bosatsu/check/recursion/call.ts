@@ -31,7 +31,7 @@ export function judgeCall(context: RecursionContext, scope: Scope, call: Call): 
     return;
   }
   const bySize = faultBySize(context, scope, { ...call, recursion });
-  const byStage = isSmallerByStage(recursion, groups) ? undefined : (bySize ?? plainly(call));
+  const byStage = isSmallerByStage(recursion, groups) ? undefined : (bySize ?? stageFault(call));
   definition.references.push({ region, tail, bySize, byStage });
 }
 
@@ -148,7 +148,7 @@ function isSmallerByStage({ targets }: Recursion, groups: Call["groups"]): boole
 }
 
 /** Returns the fault under the stage order for a call that decreases only in size. */
-function plainly({ definition, region }: Call): Fault {
+function stageFault({ definition, region }: Call): Fault {
   return {
     region,
     data: { code: "RecursionNotLexicographic", def: definition.written, targets: [] },

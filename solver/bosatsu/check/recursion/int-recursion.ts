@@ -73,13 +73,13 @@ function notExpressible(argument: Expr): IntRefusal {
 }
 
 /** Functions that are linear only with a constant operand: the divisor, or either factor. */
-const halfFollowed = new Set(["mul", "div", "mod_Int"]);
+const linearByConstant = new Set(["mul", "div", "mod_Int"]);
 
 /** Finds a multiplication or division in the argument, for the error message to name. */
 function unfollowedIn(argument: Expr): string | undefined {
   for (const expr of expressionsIn(argument)) {
     if (expr.tag !== "apply" || expr.fn.tag !== "global" || expr.fn.package !== predef) continue;
-    if (halfFollowed.has(expr.fn.name)) return expr.fn.name;
+    if (linearByConstant.has(expr.fn.name)) return expr.fn.name;
   }
   return undefined;
 }
@@ -101,7 +101,7 @@ type Refused = {
 };
 
 /** The most facts that a message lists. */
-const toldMax = 4;
+const factsShownMax = 4;
 
 function refusal(
   { argument, target, facts, names }: Refused,
@@ -112,13 +112,13 @@ function refusal(
     why: "not-proved",
     unfollowed: undefined,
     argument: describeSum(argument, names) ?? "",
-    known: [...new Set(known)].slice(-toldMax),
-    counterexample: solution === undefined ? [] : told([target, argument], solution, names),
+    known: [...new Set(known)].slice(-factsShownMax),
+    counterexample: solution === undefined ? [] : namedValues([target, argument], solution, names),
     fails: solution === undefined ? undefined : broken(argument, target, solution),
   };
 }
 
-function told(
+function namedValues(
   sums: readonly Linear[],
   solution: Solution,
   names: ReadonlyMap<string, string>,

@@ -196,17 +196,17 @@ function stringSizes({ parts }: PatternOf<"string">, whole: Size): ReadonlyMap<L
 }
 
 /** Returns the constructor that a pattern matches, if all its alternatives agree. */
-export function caseAsked(pattern: CorePattern): ConstructorRef | undefined {
+export function matchedConstructor(pattern: CorePattern): ConstructorRef | undefined {
   switch (pattern.tag) {
     case "as":
     case "annotated":
-      return caseAsked(pattern.pattern);
+      return matchedConstructor(pattern.pattern);
     case "constructor":
       return pattern.ref;
     case "list":
       return listCase(pattern);
     case "union":
-      return commonCase(pattern.alternatives.map(caseAsked));
+      return commonCase(pattern.alternatives.map(matchedConstructor));
     default:
       return undefined;
   }

@@ -19,7 +19,7 @@ import { enterRecursion, targetColumns } from "./header.ts";
 import type { Definition, Recursion, RecursionContext, Scope, Self, Target } from "./scope.ts";
 import { innermost, mentioned, sizeQuestion } from "./scope.ts";
 import type { Size, SizeQuestion } from "./structural.ts";
-import { caseAsked, commonCase, commonSizes, sizeOf, sizesIn } from "./structural.ts";
+import { commonCase, commonSizes, matchedConstructor, sizeOf, sizesIn } from "./structural.ts";
 
 /**
  * Walks an expression for the termination check: judges recursive calls, and records the sizes of
@@ -267,7 +267,7 @@ function learnTargets(
     if (only !== undefined && column.length === 1) {
       learnStages(target.stages, declared, target.type, { pattern: only, whole: "equal" });
     }
-    return commonCase(column.map((it) => it && caseAsked(it)));
+    return commonCase(column.map((it) => it && matchedConstructor(it)));
   });
 }
 

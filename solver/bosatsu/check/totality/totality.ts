@@ -58,7 +58,7 @@ function checkMatch(context: Context, match: Match): void {
   }
   const coverage = createCoverage(context, match);
   checkMissing(context, coverage);
-  if (asksWhatIsSure(coverage)) context.report(match.region, { code: "MatchesAlwaysTrue" });
+  if (isAlwaysTrue(coverage)) context.report(match.region, { code: "MatchesAlwaysTrue" });
   else checkReachable(context, coverage);
 }
 
@@ -161,7 +161,7 @@ function sizeOf(space: Space): number {
 }
 
 /** Tells whether this is an `e matches p` that is always true. */
-function asksWhatIsSure({ match, spaces, branches, ask }: Coverage): boolean {
+function isAlwaysTrue({ match, spaces, branches, ask }: Coverage): boolean {
   if (match.origin !== "matches" && match.origin !== "if-matches") return false;
   const [asked] = branches;
   if (asked === undefined || !asked.sure) return false;

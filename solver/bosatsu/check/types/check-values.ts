@@ -58,7 +58,7 @@ export function inferValues(
         : imports.get(ref.package)?.valueTypes.get(ref.name),
     constructor: constructorSignatures(typesOf),
   };
-  const told = new Set<string>();
+  const reported = new Set<string>();
   for (const value of resolved.values) {
     const inference = newInference(solver, names, isBroken(value));
     const type = typeOfTopLevel(inference, value, (assumed) =>
@@ -67,7 +67,7 @@ export function inferValues(
     if (type === undefined) found.valueTypes.delete(value.name);
     else found.valueTypes.set(value.name, tidyType(zonk(type)));
     if (!inference.tainted && !inference.broken) {
-      found.problems.push(...problemsOf(inference, value, told).map(zonkProblem));
+      found.problems.push(...problemsOf(inference, value, reported).map(zonkProblem));
     }
     keepTypes(solver, inference.exprTypes, found.exprTypes);
     keepTypes(solver, inference.patternTypes, found.patternTypes);
@@ -83,13 +83,13 @@ export function inferValues(
 function problemsOf(
   inference: Inference,
   value: TopLevel,
-  told: Set<string>,
+  reported: Set<string>,
 ): readonly FoundProblem[] {
   placeUnknown(inference, value.region);
   const { problems, unknownTypes } = inference;
   if (problems.length > 0) return problems;
-  const fresh = [...unknownTypes].filter(([type]) => !told.has(type));
-  for (const [type] of fresh) told.add(type);
+  const fresh = [...unknownTypes].filter(([type]) => !reported.has(type));
+  for (const [type] of fresh) reported.add(type);
   return fresh.map(([, found]) => found);
 }
 

@@ -98,13 +98,13 @@ function byArguments(inference: Inference, call: Call): Type | undefined {
   const types: Type[] = [];
   for (const arg of call.args) {
     const type = knownType(inference, arg);
-    if (type === undefined || hidesSomething(type)) return undefined;
+    if (type === undefined || isExistential(type)) return undefined;
     types.push(type);
   }
   return matchArguments(inference, call, scheme, types);
 }
 
-function hidesSomething(type: Type): boolean {
+function isExistential(type: Type): boolean {
   return type.tag === "exists" || (type.tag === "forall" && prune(type.body).tag === "exists");
 }
 

@@ -355,7 +355,7 @@ test("a message says what it is, what it had to be and why", () => {
       "struct Foo(a: Int)\nx = Foo(match 1: case _: Some(1))",
       "This branch is `Option[Int]`, but the whole `match` has to be `Int`, as the argument of `Foo`.",
     ],
-    ["x = 1(2)", "This is called with 1 argument, but it is no function: it is `Int`."],
+    ["x = 1(2)", "This is called with 1 argument, but it is not a function: it is `Int`."],
     ['x: (Int, Int) = (1, "a")', "They differ in `String` against `Int`."],
     ["f = (x: Int -> Int) -> (x: Int -> String)", "They differ in `Int` against `String`."],
     [

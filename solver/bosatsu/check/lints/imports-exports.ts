@@ -10,7 +10,7 @@ import { qualified } from "../declared-types.ts";
  * Checks a package's imports and exports: private types that escape, a wrong `exposes`, and unused
  * imports.
  */
-export function checkCustoms(checked: CheckedPackage): readonly Problem[] {
+export function checkImportsAndExports(checked: CheckedPackage): readonly Problem[] {
   const { resolved } = checked;
   const shown = resolved.exports.map((item) => ({ item, types: typesShown(checked, item) }));
   const escaped = privateTypes(resolved, shown);

@@ -9,7 +9,7 @@ import type { Source } from "../tree/source.ts";
 import { ask } from "./ask.ts";
 
 /** Evaluates an expression, and returns its value and type as text, or the error. */
-export function workOut(
+export function evaluateExpression(
   sources: readonly Source[],
   expression: string,
   trace: (line: string) => void,

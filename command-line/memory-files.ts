@@ -5,7 +5,7 @@ import type { Files, FolderEntry } from "./world.ts";
 export type NamedText = { readonly name: string; readonly text: string };
 
 /** Returns an in-memory file system that holds these files. Paths are normalized before lookup. */
-export function handedFiles(files: readonly NamedText[]): Files {
+export function memoryFiles(files: readonly NamedText[]): Files {
   const texts = new Map(files.map(({ name, text }) => [normalized(name), text]));
   const read: Files["read"] = (path) => {
     const text = texts.get(normalized(path));

@@ -11,7 +11,7 @@ export type Surroundings<More extends object> = {
 };
 
 /** Parses a command line, runs its command and returns the exit status. Throws on an internal error. */
-export async function follow<More extends object>(
+export async function runCommand<More extends object>(
   program: Program<More>,
   words: readonly string[],
   { world, claim }: Surroundings<More>,
