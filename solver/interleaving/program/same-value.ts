@@ -11,8 +11,8 @@ const partsMax = 1000;
  * same and have different texts.
  */
 export function sameValues(): (value: Value) => string {
-  const numbers = new Map<object, number>();
-  const numberOf = (it: object): number => {
+  const numbers = new Map<Value | object, number>();
+  const numberOf = (it: Value | object): number => {
     const number = numbers.get(it) ?? numbers.size;
     numbers.set(it, number);
     return number;
@@ -20,7 +20,7 @@ export function sameValues(): (value: Value) => string {
   return (value) => {
     const parts: string[] = [];
     const isWhole = describe(value, { numberOf, parts, open: [] });
-    return isWhole || typeof value !== "function" ? parts.join(" ") : `itself ${numberOf(value)}`;
+    return isWhole ? parts.join(" ") : `itself ${numberOf(value)}`;
   };
 }
 
