@@ -72,7 +72,7 @@ export const interleavingSchema = z.strictObject({
   /** `null` when a property was reported before anything was explored, or one schedule was replayed. */
   explored: z.nullable(
     z.strictObject({
-      /** States that differ; those that differ only in the names of equal operations count once. */
+      /** States that differ only in which operation has which steps left count once. */
       states: count,
       /** Steps taken to find them. */
       steps: count,

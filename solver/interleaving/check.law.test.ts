@@ -1,6 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { compile } from "../bosatsu/compile.ts";
+import { assertLaw } from "../law.testing.ts";
 import { modelOf } from "./check.ts";
 import { exploreGroups } from "./explore.ts";
 import { type Judgement, judge } from "./judge.ts";
@@ -52,6 +53,8 @@ const random = fc
     fc.record({
       handlers: fc.constant(handlers),
       runs: fc.array(fc.nat({ max: handlers.length - 1 }), { minLength: 1, maxLength: 3 }),
+      // Operations with different inputs can reach one position.
+      inputs: fc.tuple(value, value, value),
       properties: fc.array(property, { minLength: 1, maxLength: 2 }),
     }),
   );
@@ -122,7 +125,7 @@ type Walk = {
   fewest: (readonly number[] | undefined)[];
 };
 
-function walkAll({ handlers, runs, properties }: Random): Walk {
+function walkAll({ handlers, runs, inputs, properties }: Random): Walk {
   const walk: Walk = {
     whole: 0n,
     stuck: 0n,
@@ -151,7 +154,7 @@ function walkAll({ handlers, runs, properties }: Random): Walk {
   };
   visit({
     left: runs.map((run) => handlers[run] ?? []),
-    sums: runs.map(() => 0),
+    sums: inputs,
     cells: [0, 0, 0],
     last: undefined,
     preemptions: 0,
@@ -208,7 +211,7 @@ function run(statements: readonly Statement[], start: State): State | undefined 
 }
 
 test("law: counts, verdicts and the clearest schedule are those of walking every interleaving", () => {
-  fc.assert(
+  assertLaw(
     fc.property(random, (given) => {
       const source = smallPackage(bodyOf(given));
       const compilation = compile([source], { lints: "warn" });
@@ -216,7 +219,7 @@ test("law: counts, verdicts and the clearest schedule are those of walking every
       const operations = given.runs.map((each, at) => ({
         id: `o${at}`,
         operation: `h${each}`,
-        input: "0",
+        input: String(given.inputs[at]),
       }));
       const scenario = JSON.stringify({ schema: "yichus.scenario/1", operations });
       const model = modelOf(compilation, [source], scenario);

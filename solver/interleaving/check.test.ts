@@ -61,6 +61,36 @@ export (forgetful, at_once, properties)
     expect(found.explored).toMatchObject({ interleavings: "4", states: 11 });
   });
 
+  // After its read, an operation has only `n.write(1)` left, whatever its input. None has written: 4 states.
+  // One has: the other is a or b at its read, or either at its write, 3 states. Both have: 1.
+  test("different operations with the same steps left share states", async () => {
+    const body = `${counter}
+def raise(by: Int) -> IO[Unit]:
+  _ <- n.read().bind()
+  n.write(by.div(by))
+
+properties = [SometimesAtEnd("one", n_is(1))]
+export (raise, properties)
+`;
+    const found = await check(body, scenarioOf("a: raise 1, b: raise 2"));
+    expect(found.explored).toMatchObject({ interleavings: "6", states: 8 });
+    expect(verdicts(found)).toEqual(["one: holds, 6, aabb 0"]);
+  });
+
+  test("operations that hold long values which differ only at the end stay apart", async () => {
+    const body = `${counter}
+def add_all(items: List[Int]) -> IO[Unit]: at_once(items.foldl_List(0, add))
+
+def long(last: Int) -> IO[Unit]:
+  transaction(pure([*[0 for _ in range(1000)], last])).bind(add_all)
+
+properties = [SometimesAtEnd("three", n_is(3))]
+export (long, properties)
+`;
+    const found = await check(body, scenarioOf("a: long 1, b: long 2"));
+    expect(verdicts(found)).toEqual(["three: holds, 6, aabb 0"]);
+  });
+
   // b goes before, after, or into one of the two gaps of a, and is then lost.
   test("what was read and is needed later is kept over a step on another cell", async () => {
     const body = `${counter}

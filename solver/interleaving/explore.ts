@@ -1,21 +1,16 @@
 import { connectedGroups } from "../orders/groups.ts";
-import {
-  blocked,
-  copyCells,
-  explore,
-  type Graph,
-  type Threads,
-  threadsMax,
-} from "../orders/interleavings.ts";
+import { cellsIn, explore, type Graph, type Threads, threadsMax } from "../orders/interleavings.ts";
 import { questionFault } from "../program/fault.ts";
 import type { Model } from "./program/model.ts";
-import { type Remembering, remembering } from "./program/remember.ts";
-import { ended, waits } from "./program/unfold.ts";
+import { remembered } from "./program/remember.ts";
+import { ended } from "./program/unfold.ts";
 
 /** Operations that share a cell or a property with each other and with no other, and all they can do. */
 export type Group = {
   /** Places in the scenario, ascending; thread n of the graph is member n. */
   readonly members: readonly number[];
+  /** By member: its class of equal operations, which breaks ties between schedules. */
+  readonly ranks: readonly number[];
   readonly graph: Graph;
   /** By cell: whether a member was seen to read or write it. */
   readonly touched: readonly boolean[];
@@ -45,9 +40,8 @@ export type Exploration = {
  */
 export function exploreGroups(model: Model, stepsMax: number): Exploration {
   let steps = 0;
-  const step = remembering();
   const exploreGroup = (members: readonly number[]): Group => {
-    const group = explored(model, members, { stepsMax: Math.max(0, stepsMax - steps), step });
+    const group = explored(model, members, Math.max(0, stepsMax - steps));
     steps += group.graph.target.length;
     return group;
   };
@@ -65,11 +59,7 @@ export function exploreGroups(model: Model, stepsMax: number): Exploration {
 }
 
 /** Throws a `FaultError` when there are too many of them. */
-function explored(
-  model: Model,
-  members: readonly number[],
-  { stepsMax, step }: { readonly stepsMax: number; readonly step: Remembering },
-): Group {
+function explored(model: Model, members: readonly number[], stepsMax: number): Group {
   if (members.length > threadsMax) {
     throw questionFault(
       `/operations/${members[threadsMax]}`,
@@ -78,44 +68,32 @@ function explored(
     );
   }
   const touched = model.cells.map(() => false);
-  const mark = (cell: number): void => {
-    touched[cell] = true;
-  };
   const operations = members.flatMap((member) => model.operations[member] ?? []);
   const threads: Threads = {
     positions: operations.map(({ start }) => start),
-    classes: operations.map((operation) => operation.class),
     cells: [...model.initial],
-    step: (position, cells) => {
-      const after = step(position, cells, mark, (touch) =>
-        model.unfolding.step(position, cells, touch),
-      );
-      return after === waits ? blocked : after;
-    },
+    step: remembered(model.unfolding.step, touched),
     hasEnded: (position) => position === ended,
   };
   const graph = explore(threads, stepsMax);
-  return { members, graph, touched, properties: answersIn(model, graph) };
+  const ranks = operations.map((operation) => operation.class);
+  return { members, ranks, graph, touched, properties: answersIn(model, graph) };
 }
 
 function answersIn({ properties, cells, unfolding }: Model, graph: Graph): readonly Answers[] {
-  const all = properties.map((property) => {
-    const reads = cells.map(() => false);
-    const mark = (cell: number): void => {
-      reads[cell] = true;
-    };
-    return { property, ask: remembering(), answers: new Uint8Array(graph.nodes), reads, mark };
-  });
   const state = new Int32Array(cells.length);
-  for (let node = 0; node < graph.nodes; node += 1) {
-    copyCells(graph, node, state);
-    for (const { property, ask, answers, mark } of all) {
-      answers[node] = ask(0, state, mark, (touch) =>
-        unfolding.ask(property, state, touch) === true ? 1 : 0,
-      );
+  return properties.map((property) => {
+    const reads = cells.map(() => false);
+    const ask = remembered(
+      (_, values, touch) => (unfolding.ask(property, values, touch) === true ? 1 : 0),
+      reads,
+    );
+    const answers = new Uint8Array(graph.nodes);
+    for (let node = 0; node < graph.nodes; node += 1) {
+      answers[node] = ask(0, cellsIn(graph, node, state));
     }
-  }
-  return all;
+    return { answers, reads };
+  });
 }
 
 /** What belongs together: the members of a group, and of groups that share a cell or a property. */

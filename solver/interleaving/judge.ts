@@ -92,7 +92,7 @@ function judgeIn(group: Group, property: Property, about: About): Judgement {
   const isJudged = !isAtEnd || exploration.complete || exploration.groups.length === 1;
   const shows = (node: number): boolean =>
     isJudged && answers?.[node] === wanted && (!isAtEnd || allEnded(group.graph, node));
-  const path = fewestPreemptions(group.graph, shows);
+  const path = fewestPreemptions(group.graph, shows, group.ranks);
   const shown = path && shownBy(path, group, isAtEnd ? exploration : undefined);
   return {
     property,
@@ -119,7 +119,7 @@ function judgeEnds(exploration: Exploration, counting: Counting | undefined): Ju
   const isStuck = ({ graph }: Group, node: number): boolean =>
     node < graph.expanded && isLast(graph, node) && !allEnded(graph, node);
   const found = groups.flatMap((group) => {
-    const path = fewestPreemptions(group.graph, (node) => isStuck(group, node));
+    const path = fewestPreemptions(group.graph, (node) => isStuck(group, node), group.ranks);
     return path === undefined ? [] : [{ group, path }];
   });
   const [first] = found;
@@ -143,7 +143,7 @@ function shownBy(path: Path, group: Group, toTheEnd: Exploration | undefined): S
   const others: number[] = [];
   for (const other of toTheEnd?.groups ?? []) {
     if (other === group) continue;
-    const rest = fewestPreemptions(other.graph, (node) => allEnded(other.graph, node));
+    const rest = fewestPreemptions(other.graph, (node) => allEnded(other.graph, node), other.ranks);
     if (rest === undefined) return undefined;
     others.push(...order(other.members, rest));
   }

@@ -1,6 +1,7 @@
 import type { HeldValue, InterleavingStep } from "@receipts/formats/interleaving.ts";
+import { blocked } from "../orders/interleavings.ts";
 import { heldValues, type Model } from "./program/model.ts";
-import { ended, waits } from "./program/unfold.ts";
+import { ended } from "./program/unfold.ts";
 
 /** One interleaving, step by step. */
 export type Simulation = {
@@ -76,7 +77,7 @@ export function simulate(model: Model, order: readonly number[]): Simulation {
         touches[how].push(touch);
       }
     });
-    if (next === waits) return "waits";
+    if (next === blocked) return "waits";
     return { position: next, cells: after, reads: touches.read, writes: touches.write };
   }
 }

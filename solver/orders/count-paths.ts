@@ -89,7 +89,7 @@ function smallPaths(
   const endings: Ending[] = [];
   for (let at = 0; at < nodes.length; at += 1) {
     const node = numberAt(nodes, at);
-    const here = numberAt(ways, node);
+    const here = ways[node] ?? 0;
     if (here === 0 || !isAllowed(node)) continue;
     // A sum that was rounded on its way is no longer safe either.
     if (here > Number.MAX_SAFE_INTEGER) return undefined;
@@ -97,7 +97,7 @@ function smallPaths(
     if (first[node] === end) endings.push(endingAt(node, numberAt(depths, node), BigInt(here)));
     for (let edge = numberAt(first, node); edge < end; edge += 1) {
       const next = numberAt(target, edge);
-      ways[next] = numberAt(ways, next) + here * multiplicityOf(numberAt(stepped, edge));
+      ways[next] = (ways[next] ?? 0) + here * multiplicityOf(numberAt(stepped, edge));
     }
   }
   return endings;

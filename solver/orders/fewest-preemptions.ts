@@ -1,146 +1,134 @@
+import { append, growingInts } from "./growing-ints.ts";
 import { type Graph, placeAfter, placeOf } from "./interleavings.ts";
 import { numberAt } from "./numbers.ts";
+import { componentOf } from "./vector-table.ts";
 
-/** One way through a graph. */
 export type Path = {
   /** The thread that takes each step. */
   readonly threads: readonly number[];
-  /** The nodes on the way, the start first: one more than there are steps. */
-  readonly nodes: readonly number[];
   /** Switches away from a thread that could have gone on. */
   readonly preemptions: number;
 };
 
 /**
- * The way to a goal with the fewest preemptions, and of those the fewest steps: what few switches
- * explain is understood soonest (Musuvathi and Qadeer, "Iterative Context Bounding for Systematic
- * Testing of Multithreaded Programs", 2007). `undefined` when no goal is reached.
+ * Returns the path to a goal with the fewest preemptions, then the fewest steps, or `undefined` if there is
+ * none. Readers understand such a schedule soonest (Musuvathi and Qadeer, "Iterative Context Bounding for
+ * Systematic Testing of Multithreaded Programs", 2007). To break ties, it tries threads of lower rank first.
  */
 export function fewestPreemptions(
   graph: Graph,
   isGoal: (node: number) => boolean,
+  ranks: readonly number[],
 ): Path | undefined {
   if (!hasGoal(graph, isGoal)) return undefined;
-  // A state of the search is a node and the place of the thread that stepped last, 0 for none.
-  const width = graph.places.length + 1;
-  const cameFrom = new Int32Array(graph.nodes * width);
-  const settled = new Uint8Array(graph.nodes * width);
-  let level: Buckets = [[0, 0]];
+  if (isGoal(0)) return { threads: [], preemptions: 0 };
+  const { first, target, stepped, vectors } = graph;
+  const width = ranks.length;
+  const byRank = [...ranks.keys()].sort(compareRanks);
+  // The search visits a node once for each place that can have stepped last.
+  const visited = new Uint8Array(graph.nodes * width);
+  // Nodes do not record which thread stands where, so each visit does: it is the offset of a record of the
+  // visit before, the thread that stepped, and every thread's position.
+  const visits = growingInts();
+  for (const value of [0, -1, ...graph.threads.positions]) append(visits, value);
+  let level: Buckets = [];
+  leave(0, 0, bucketAt(level, 0), []);
   for (let preemptions = 0; level.length > 0; preemptions += 1) {
     const next: Buckets = [];
-    const found = searchLevel(level, next);
-    if (found !== undefined) return pathTo(graph, cameFrom, found, preemptions);
+    for (const [steps, bucket] of level.entries()) {
+      if (bucket.length === 0) continue;
+      const found = searchBucket(bucket, bucketAt(level, steps + 1), bucketAt(next, steps + 1));
+      if (found !== undefined) return { threads: threadsUpTo(visits.values, found), preemptions };
+    }
     level = next;
   }
   return undefined;
 
-  /** All that as many preemptions reach, the fewest steps first; fills the next level on the way. */
-  function searchLevel(level: Buckets, next: Buckets): number | undefined {
-    for (let steps = 0; steps < level.length; steps += 1) {
-      const bucket = level[steps] ?? [];
-      if (bucket.length === 0) continue;
-      const found = searchBucket(bucket, bucketAt(level, steps + 1), bucketAt(next, steps + 1));
-      if (found !== undefined) return found;
-    }
-    return undefined;
-  }
-
+  /** Takes the moves of a bucket, and returns the first visit of a goal. */
   function searchBucket(
-    bucket: readonly number[],
-    going: number[],
-    preempting: number[],
+    bucket: readonly Move[],
+    going: Move[],
+    preempting: Move[],
   ): number | undefined {
-    for (let at = 0; at < bucket.length; at += 2) {
-      const state = bucket[at] ?? 0;
-      if (settled[state] === 1) continue;
-      settled[state] = 1;
-      cameFrom[state] = bucket[at + 1] ?? 0;
-      if (isGoal(Math.floor(state / width))) return state;
-      leave(state, going, preempting);
+    for (const move of bucket) {
+      if (visited[keyOf(move.edge)] === 1) continue;
+      visited[keyOf(move.edge)] = 1;
+      const node = numberAt(target, move.edge);
+      const visit = arrive(move, node);
+      if (isGoal(node)) return visit;
+      leave(visit, node, going, preempting);
     }
     return undefined;
   }
 
-  /** Puts what follows on a state among what takes no further preemption, or one more. */
-  function leave(state: number, going: number[], preempting: number[]): void {
-    const node = Math.floor(state / width);
-    const last = (state % width) - 1;
-    const from = numberAt(graph.first, node);
-    const end = numberAt(graph.first, node + 1);
+  function arrive({ from, edge, thread }: Move, node: number): number {
+    const visit = visits.size;
+    const position = componentOf(vectors, node, placeAfter(numberAt(stepped, edge)));
+    append(visits, from);
+    append(visits, thread);
+    for (let each = 0; each < width; each += 1) {
+      append(visits, each === thread ? position : positionIn(from, each));
+    }
+    return visit;
+  }
+
+  /** Adds the moves from a visit to `preempting` if they cost a preemption, else to `going`. */
+  function leave(from: number, node: number, going: Move[], preempting: Move[]): void {
+    const last = numberAt(visits.values, from + 1);
+    const moves: Move[] = [];
     let canGoOn = false;
-    for (let edge = from; edge < end; edge += 1) {
-      if (placeOf(numberAt(graph.stepped, edge)) === last) canGoOn = true;
+    for (let edge = numberAt(first, node); edge < numberAt(first, node + 1); edge += 1) {
+      const position = componentOf(vectors, node, placeOf(numberAt(stepped, edge)));
+      const thread = threadAt(from, position, last);
+      canGoOn ||= thread === last;
+      if (visited[keyOf(edge)] === 0) moves.push({ from, edge, thread });
     }
-    for (let edge = from; edge < end; edge += 1) {
-      const stepped = numberAt(graph.stepped, edge);
-      const target = numberAt(graph.target, edge) * width + placeAfter(stepped) + 1;
-      if (settled[target] === 1) continue;
-      const bucket = canGoOn && placeOf(stepped) !== last ? preempting : going;
-      bucket.push(target, state);
+    for (const move of moves.sort((a, b) => compareRanks(a.thread, b.thread))) {
+      (canGoOn && move.thread !== last ? preempting : going).push(move);
     }
+  }
+
+  /** Chooses among the threads at a position: the one that stepped last, else the first by rank. */
+  function threadAt(visit: number, position: number, last: number): number {
+    if (last >= 0 && positionIn(visit, last) === position) return last;
+    for (const thread of byRank) if (positionIn(visit, thread) === position) return thread;
+    throw new Error(`no thread stands at position ${position}`);
+  }
+
+  function positionIn(visit: number, thread: number): number {
+    return numberAt(visits.values, visit + 2 + thread);
+  }
+
+  function keyOf(edge: number): number {
+    return numberAt(target, edge) * width + placeAfter(numberAt(stepped, edge));
+  }
+
+  function compareRanks(one: number, other: number): number {
+    return (ranks[one] ?? 0) - (ranks[other] ?? 0);
   }
 }
 
-/** Looking at every state once is little beside a search that finds nothing. */
+/** Scans the nodes, which costs far less than a search that finds nothing. */
 function hasGoal({ nodes }: Graph, isGoal: (node: number) => boolean): boolean {
   for (let node = 0; node < nodes; node += 1) if (isGoal(node)) return true;
   return false;
 }
 
-/** What is still to be looked at, by the number of steps that lead there: each state, then where from. */
-type Buckets = number[][];
+/** A step that the search can take from a visit. */
+type Move = { readonly from: number; readonly edge: number; readonly thread: number };
 
-function bucketAt(buckets: Buckets, steps: number): number[] {
+/** The moves that cost one number of preemptions, by the number of steps before them. */
+type Buckets = Move[][];
+
+function bucketAt(buckets: Buckets, steps: number): Move[] {
   while (buckets.length <= steps) buckets.push([]);
   return buckets[steps] ?? [];
 }
 
-function pathTo(graph: Graph, cameFrom: Int32Array, goal: number, preemptions: number): Path {
-  const width = graph.places.length + 1;
-  const states: number[] = [goal];
-  for (let state = goal; state !== 0; ) {
-    state = cameFrom[state] ?? 0;
-    states.unshift(state);
+function threadsUpTo(visits: Int32Array, goal: number): readonly number[] {
+  const threads: number[] = [];
+  for (let visit = goal; visit !== 0; visit = numberAt(visits, visit)) {
+    threads.push(numberAt(visits, visit + 1));
   }
-  const nodes = states.map((state) => Math.floor(state / width));
-  return { threads: threadsOn(graph, states), nodes, preemptions };
-}
-
-/** Which thread takes each step: of interchangeable ones the one that stepped last, else the first. */
-function threadsOn(graph: Graph, states: readonly number[]): readonly number[] {
-  const { places, threads, vectors } = graph;
-  const width = places.length + 1;
-  const positions = [...threads.positions];
-  const taken: number[] = [];
-  for (const [at, state] of states.entries()) {
-    const next = states[at + 1];
-    if (next === undefined) break;
-    const node = Math.floor(state / width);
-    const target = Math.floor(next / width);
-    const place = placeBetween(graph, node, next);
-    const representative = places[place] ?? 0;
-    const position = vectors.at(node, place);
-    const candidates = places.filter(
-      (thread) =>
-        threads.classes[thread] === threads.classes[representative] &&
-        positions[thread] === position,
-    );
-    const last = taken.at(-1);
-    const thread = last !== undefined && candidates.includes(last) ? last : Math.min(...candidates);
-    positions[thread] = vectors.at(target, (next % width) - 1);
-    taken.push(thread);
-  }
-  return taken;
-}
-
-/** The place in `node` whose step leads to the state of the search. */
-function placeBetween(graph: Graph, node: number, next: number): number {
-  const width = graph.places.length + 1;
-  for (let edge = numberAt(graph.first, node); edge < numberAt(graph.first, node + 1); edge += 1) {
-    const stepped = numberAt(graph.stepped, edge);
-    if (numberAt(graph.target, edge) * width + placeAfter(stepped) + 1 === next) {
-      return placeOf(stepped);
-    }
-  }
-  throw new Error(`no step leads from node ${node} to ${next}`);
+  return threads.reverse();
 }

@@ -7,7 +7,8 @@ import { allEnded, blocked, cellsIn, explore, type Threads } from "./interleavin
 
 /**
  * Small random programs, and every one of their interleavings by walking them all. A thread's step
- * reads a cell, writes one, waits for a value, or does all of it at once. Threads may be equal.
+ * reads a cell, writes one, waits for a value, or does all of it at once. Threads may be equal, and
+ * different ones may reach the same position.
  */
 
 type Instruction = {
@@ -28,19 +29,26 @@ const instruction: fc.Arbitrary<Instruction> = fc.record({
   writes: fc.option(fc.nat({ max: 1 }), { nil: undefined }),
 });
 
-/** Up to four threads; each runs one of up to three programs of up to three instructions. */
+/** Up to four threads; each runs one of up to three programs of up to three instructions, or its tail. */
 const model = fc
   .array(fc.array(instruction, { maxLength: 3 }), { minLength: 1, maxLength: 3 })
   .chain((programs) =>
     fc.record({
       programs: fc.constant(programs),
-      runs: fc.array(fc.nat({ max: programs.length - 1 }), { minLength: 1, maxLength: 4 }),
+      runs: fc.array(
+        fc.tuple(
+          fc.nat({ max: programs.length - 1 }),
+          fc.constantFrom(0, 0, 1),
+          fc.nat({ max: 1 }),
+        ),
+        { minLength: 1, maxLength: 4 },
+      ),
     }),
   );
 
 type Model = {
   readonly programs: readonly (readonly Instruction[])[];
-  readonly runs: readonly number[];
+  readonly runs: readonly (readonly [program: number, at: number, held: number])[];
 };
 
 /** A position is program, instruction and the value held, which every step adds to. */
@@ -52,8 +60,7 @@ function threadsOf({ programs, runs }: Model): Threads {
     return programs[Math.floor(place / 8)]?.[place % 8];
   };
   return {
-    positions: runs.map((program) => encode(program, 0, 0)),
-    classes: [...runs],
+    positions: runs.map((run) => encode(...run)),
     cells: [0, 0],
     hasEnded: (position) => instructionAt(position) === undefined,
     step: (position, cells) => {
@@ -72,6 +79,8 @@ type Walk = {
   whole: bigint;
   safe: bigint;
   states: Set<string>;
+  /** Whether threads that started apart stood at one position with a step to take. */
+  hasMet: boolean;
   fewest: readonly [preemptions: number, steps: number] | undefined;
 };
 
@@ -86,11 +95,15 @@ type Stand = {
 
 /** Every interleaving, one after the other. */
 function walkAll(threads: Threads, isBad: (cells: Int32Array) => boolean): Walk {
-  const walk: Walk = { whole: 0n, safe: 0n, states: new Set(), fewest: undefined };
+  const walk: Walk = { whole: 0n, safe: 0n, states: new Set(), hasMet: false, fewest: undefined };
   const visit = (stand: Stand): void => {
     const { positions, cells, last } = stand;
-    const byClass = positions.map((position, thread) => [threads.classes[thread] ?? 0, position]);
-    walk.states.add(JSON.stringify([byClass.map(String).sort(), ...cells]));
+    walk.states.add(`${positions.toSorted()} ${cells}`);
+    walk.hasMet ||= positions.some(
+      (position, thread) =>
+        !threads.hasEnded(position) &&
+        threads.positions[positions.indexOf(position)] !== threads.positions[thread],
+    );
     const bad = isBad(cells);
     if (bad) note(walk, stand);
     const safe = stand.safe && !bad;
@@ -141,6 +154,7 @@ function note(walk: Walk, { preemptions, steps }: Stand): void {
 }
 
 test("law: the graph has the states, the counts and the clearest way of all interleavings", () => {
+  let met = 0;
   assertLaw(
     fc.property(model, fc.nat({ max: 2 }), fc.nat({ max: 2 }), (random, first, second) => {
       const threads = threadsOf(random);
@@ -155,24 +169,30 @@ test("law: the graph has the states, the counts and the clearest way of all inte
       expect(total(countPaths(graph, order, (node) => !bad(node)))).toBe(walk.safe);
       const general = { ...order, depths: undefined };
       expect(total(countPaths(graph, general, (node) => !bad(node)))).toBe(walk.safe);
-      const path = fewestPreemptions(graph, bad);
+      if (walk.hasMet) met += 1;
+      const path = fewestPreemptions(graph, bad, threads.positions);
       expect(path && [path.preemptions, path.threads.length]).toEqual(walk.fewest);
-      if (path !== undefined) expect(isBad(followed(threads, path.threads))).toBe(true);
+      const end = followed(threads, path?.threads ?? []);
+      if (path !== undefined)
+        expect([isBad(end.cells), end.preemptions]).toEqual([true, path.preemptions]);
     }),
-    { numRuns: 400 },
+    { numRuns: 900, reached: () => expect(met).toBeGreaterThan(20) },
   );
 });
 
-/** The cells after a schedule, thread by thread. */
-function followed(threads: Threads, schedule: readonly number[]): Int32Array {
+/** Follows a schedule, and returns the cells at its end and its preemptions. */
+function followed(threads: Threads, schedule: readonly number[]) {
   const positions = [...threads.positions];
   const cells = Int32Array.from(threads.cells);
-  for (const thread of schedule) {
+  let preemptions = 0;
+  for (const [at, thread] of schedule.entries()) {
+    const last = schedule[at - 1] ?? thread;
+    if (last !== thread && stepFrom(threads, positions[last] ?? 0, cells)) preemptions += 1;
     const moved = threads.step(positions[thread] ?? 0, cells);
     if (moved === blocked) throw new Error(`thread ${thread} is blocked`);
     positions[thread] = moved;
   }
-  return cells;
+  return { cells, preemptions };
 }
 
 test("law: a bound on steps is reached or makes no difference", () => {
@@ -187,7 +207,7 @@ test("law: a bound on steps is reached or makes no difference", () => {
   );
 });
 
-test("law: who has ended at the last node has ended in every interleaving that leads there", () => {
+test("law: a node in which all threads have ended has no edge", () => {
   assertLaw(
     fc.property(model, (random) => {
       const graph = explore(threadsOf(random), Number.MAX_SAFE_INTEGER);

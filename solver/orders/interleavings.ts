@@ -1,20 +1,24 @@
-import { growingInts } from "./growing-ints.ts";
-import { type VectorTable, vectorTable } from "./vector-table.ts";
+import { append, appended, type GrowingInts, growingInts } from "./growing-ints.ts";
+import {
+  componentOf,
+  copyComponents,
+  numberOfVector,
+  type VectorTable,
+  vectorTable,
+} from "./vector-table.ts";
 
 /**
- * Threads that take atomic steps on shared cells. Where a thread stands is a number, and so is what a
- * cell holds; what the numbers mean is the caller's.
+ * Threads that take atomic steps on shared cells. A thread's position and a cell's value are numbers, to which
+ * only the caller gives meaning.
  */
 export type Threads = {
   /** Where each thread starts. */
   readonly positions: readonly number[];
-  /** Threads of one class that stand at one position are interchangeable. */
-  readonly classes: readonly number[];
-  /** What each cell starts with. */
+  /** The value that each cell starts with. */
   readonly cells: readonly number[];
   /**
-   * Takes the next step of a thread that stands at `position`: changes `cells` and says where it
-   * stands then, or `blocked` when it has to wait (what is in `cells` is then not looked at).
+   * Takes the step at `position`: changes `cells` and returns the next position. Returns `blocked` when the
+   * thread has to wait; changes to `cells` are then ignored.
    */
   readonly step: (position: number, cells: Int32Array) => number;
   readonly hasEnded: (position: number) => boolean;
@@ -26,28 +30,25 @@ export const blocked = -1;
 export const threadsMax = 255;
 
 /**
- * Every state that some interleaving reaches, as a graph without cycles. Node 0 is the start. A state
- * is where the threads stand and what the cells hold; states that differ only in which of several
- * interchangeable threads stands where are one node.
+ * Every state that some interleaving reaches, as an acyclic graph. Node 0 is the start.
+ *
+ * A step depends on the position alone, not on the thread that stands there. So a node lists the positions in
+ * ascending order, and stands for every state that assigns them to threads, equal operations or not. An index
+ * into that list is a place. Threads at one position share an edge, whose multiplicity keeps counts exact.
  */
 export type Graph = {
   readonly threads: Threads;
-  /** The thread that a place stands for at the start. Places of one class are neighbours. */
-  readonly places: readonly number[];
-  /** The components of a vector: the positions by place, then the cells. */
+  /** By node: the positions in ascending order, then the cells. */
   readonly vectors: VectorTable;
   readonly nodes: number;
   /** The edges of node n are those from `first[n]` to before `first[n + 1]`. */
   readonly first: Int32Array;
   readonly target: Int32Array;
-  /** The place that steps, its place in the target, and how many threads could do the same. */
+  /** By edge: the place that steps, its place in the target, and how many threads could take the step. */
   readonly stepped: Int32Array;
-  /**
-   * When every way to a node has the same length: the first node of each length, by length. Nodes are
-   * numbered by it.
-   */
+  /** The first node of each depth; `undefined` when paths of different lengths lead to one node. */
   readonly levels: readonly number[] | undefined;
-  /** False when the bound on steps stopped it; nodes from `expanded` on have no edges then. */
+  /** False when the bound on steps stopped the search; nodes from `expanded` on have no edges then. */
   readonly complete: boolean;
   readonly expanded: number;
 };
@@ -56,154 +57,111 @@ export const placeOf = (stepped: number): number => stepped & 0xff;
 export const placeAfter = (stepped: number): number => (stepped >> 8) & 0xff;
 export const multiplicityOf = (stepped: number): number => stepped >> 16;
 
-/** Explores breadth first. Stops after `stepsMax` steps, which the graph then says. */
+/** Explores breadth first, and expands no further node once it has taken `stepsMax` steps. */
 export function explore(threads: Threads, stepsMax: number): Graph {
-  const { positions, classes, cells } = threads;
-  refuseTooMany(positions.length);
-  const places = positions.map((_, thread) => thread).sort((a, b) => classAt(a) - classAt(b));
-  const width = places.length + cells.length;
-  const vectors = vectorTable(width);
-  const [first, target, stepped] = [growingInts(), growingInts(), growingInts()];
-  const from = Int32Array.from([...places.map((thread) => positions[thread] ?? 0), ...cells]);
-  const to = new Int32Array(width);
-  const toCells = to.subarray(places.length);
-  const starts = places.map((thread) => places.findIndex((it) => classAt(it) === classAt(thread)));
-  vectors.numberOf(from);
-
-  const known = knownByLevel(vectors, starts, from);
+  const search = startSearch(threads);
+  const { vectors, target, stepped } = search;
+  const first = growingInts();
   const levels = [0];
-  let levelEnd = 1;
-  let isLayered = true;
   let node = 0;
-  for (; node < vectors.size() && target.size() < stepsMax; node += 1) {
-    if (node === levelEnd) {
+  for (; node < vectors.size && target.size < stepsMax; node += 1) {
+    if (node === search.levelEnd) {
       levels.push(node);
-      levelEnd = vectors.size();
-      known.enter(levelEnd);
+      search.levelEnd = vectors.size;
     }
-    first.push(target.size());
-    vectors.copyTo(node, from);
-    expand();
+    append(first, target.size);
+    expand(search, node);
   }
-  const expanded = node;
-  while (first.size() <= vectors.size()) first.push(target.size());
-  const complete = expanded === vectors.size();
+  while (first.size <= vectors.size) append(first, target.size);
   return {
     threads,
-    places,
     vectors,
-    nodes: vectors.size(),
-    first: first.taken(),
-    target: target.taken(),
-    stepped: stepped.taken(),
-    levels: isLayered ? levels : undefined,
-    complete,
-    expanded,
+    nodes: vectors.size,
+    first: appended(first),
+    target: appended(target),
+    stepped: appended(stepped),
+    levels: search.isLayered ? levels : undefined,
+    complete: node === vectors.size,
+    expanded: node,
   };
-
-  function classAt(thread: number): number {
-    return classes[thread] ?? 0;
-  }
-
-  function expand(): void {
-    let place = 0;
-    while (place < places.length) {
-      const position = from[place] ?? 0;
-      let after = place + 1;
-      while (after < places.length && starts[after] === starts[place] && from[after] === position) {
-        after += 1;
-      }
-      if (!threads.hasEnded(position)) take(place, position, after - place);
-      place = after;
-    }
-  }
-
-  function take(place: number, position: number, multiplicity: number): void {
-    for (let at = 0; at < width; at += 1) to[at] = from[at] ?? 0;
-    const next = threads.step(position, toCells);
-    if (next === blocked) return;
-    known.step(starts[place] ?? 0, position, next);
-    const moved = reorder(place, next);
-    const reached = vectors.numberOf(to);
-    if (reached < levelEnd) isLayered = false;
-    target.push(reached);
-    stepped.push(place | (moved << 8) | (multiplicity << 16));
-  }
-
-  /** Puts the new position among those of its class, in ascending order; says where it starts there. */
-  function reorder(place: number, next: number): number {
-    let at = place;
-    while (at + 1 < places.length && starts[at + 1] === starts[place] && (to[at + 1] ?? 0) < next) {
-      to[at] = to[at + 1] ?? 0;
-      at += 1;
-    }
-    while (at > (starts[place] ?? 0) && (to[at - 1] ?? 0) >= next) {
-      to[at] = to[at - 1] ?? 0;
-      at -= 1;
-    }
-    to[at] = next;
-    return at;
-  }
 }
 
-function refuseTooMany(threads: number): void {
-  if (threads > threadsMax) throw new RangeError(`${threads} threads; at most ${threadsMax}`);
-}
+type Search = Pick<Graph, "threads" | "vectors"> & {
+  readonly target: GrowingInts;
+  readonly stepped: GrowingInts;
+  /** Scratch space for the state after a step, and a view of its cells. */
+  readonly state: Int32Array;
+  readonly cells: Int32Array;
+  /** The first node that is deeper than the one being expanded. */
+  levelEnd: number;
+  isLayered: boolean;
+};
 
-/**
- * Looks for a state in its own level alone, where few are found faster than among all: no state comes again
- * elsewhere while all ways of a thread to a position have as many steps. Once two differ, all are looked through.
- */
-function knownByLevel(
-  vectors: VectorTable,
-  starts: readonly number[],
-  from: Int32Array,
-): {
-  readonly enter: (levelEnd: number) => void;
-  readonly step: (of: number, position: number, next: number) => void;
-} {
-  let isEven = true;
-  /** By class and position: the steps that lead there. */
-  const lengths: number[][] = [];
-  for (const [place, of] of starts.entries()) {
-    const own: number[] = [];
-    own[from[place] ?? 0] = 0;
-    lengths[of] = own;
+function startSearch(threads: Threads): Search {
+  const { positions, cells } = threads;
+  if (positions.length > threadsMax) {
+    throw new RangeError(`${positions.length} threads; at most ${threadsMax}`);
   }
+  const state = Int32Array.from([...positions.toSorted((a, b) => a - b), ...cells]);
+  const vectors = vectorTable(state.length);
+  numberOfVector(vectors, state);
   return {
-    enter: (levelEnd) => {
-      if (isEven) vectors.forgetBefore(levelEnd);
-    },
-    step: (of, position, next) => {
-      const own = lengths[of];
-      if (!isEven || own === undefined) return;
-      const length = (own[position] ?? 0) + 1;
-      own[next] ??= length;
-      if (own[next] === length) return;
-      isEven = false;
-      vectors.forgetBefore(0);
-    },
+    threads,
+    vectors,
+    target: growingInts(),
+    stepped: growingInts(),
+    state,
+    cells: state.subarray(positions.length),
+    levelEnd: 1,
+    isLayered: true,
   };
 }
 
-/** A node from which nothing goes on: all threads have ended, or all that have not are blocked. */
+/** Adds an edge for each distinct position of the node at which a thread can step. */
+function expand(search: Search, node: number): void {
+  const { threads, vectors, state } = search;
+  const places = threads.positions.length;
+  for (let place = 0, after = 0; place < places; place = after) {
+    const position = componentOf(vectors, node, place);
+    while (after < places && componentOf(vectors, node, after) === position) after += 1;
+    if (threads.hasEnded(position)) continue;
+    copyComponents(vectors, node, 0, state);
+    const next = threads.step(position, search.cells);
+    if (next === blocked) continue;
+    const moved = replaceSorted(state, places, place, next);
+    const reached = numberOfVector(vectors, state);
+    if (reached < search.levelEnd) search.isLayered = false;
+    append(search.target, reached);
+    append(search.stepped, place | (moved << 8) | ((after - place) << 16));
+  }
+}
+
+/** Replaces the position at `place`, keeps the positions sorted, and returns the first place of the new one. */
+function replaceSorted(state: Int32Array, places: number, place: number, next: number): number {
+  let at = place;
+  for (; at + 1 < places && (state[at + 1] ?? 0) < next; at += 1) state[at] = state[at + 1] ?? 0;
+  for (; at > 0 && (state[at - 1] ?? 0) >= next; at -= 1) state[at] = state[at - 1] ?? 0;
+  state[at] = next;
+  return at;
+}
+
+/** Returns whether the node has no edge: every thread has ended or is blocked. */
 export function isLast({ first }: Graph, node: number): boolean {
   return first[node] === first[node + 1];
 }
 
 export function allEnded(graph: Graph, node: number): boolean {
   if (!isLast(graph, node)) return false;
-  const { threads, places, vectors } = graph;
-  return places.every((_, place) => threads.hasEnded(vectors.at(node, place)));
+  const { threads, vectors } = graph;
+  return threads.positions.every((_, place) => threads.hasEnded(componentOf(vectors, node, place)));
 }
 
-/** What the cells hold in a node. */
-export function cellsIn(graph: Graph, node: number): Int32Array {
-  const cells = new Int32Array(graph.threads.cells.length);
-  copyCells(graph, node, cells);
+/** Returns the values of the cells in a node. A caller that visits many nodes passes `cells` to be reused. */
+export function cellsIn(
+  { threads, vectors }: Graph,
+  node: number,
+  cells = new Int32Array(threads.cells.length),
+): Int32Array {
+  copyComponents(vectors, node, threads.positions.length, cells);
   return cells;
-}
-
-export function copyCells({ places, vectors }: Graph, node: number, cells: Int32Array): void {
-  for (let at = 0; at < cells.length; at += 1) cells[at] = vectors.at(node, places.length + at);
 }

@@ -1,4 +1,4 @@
-/** A number of a list of numbers; 0 where the list has none. */
-export function numberAt(numbers: Int32Array | Float64Array, index: number): number {
+/** Returns the integer at an index, or 0 past the end. */
+export function numberAt(numbers: Int32Array, index: number): number {
   return numbers[index] ?? 0;
 }

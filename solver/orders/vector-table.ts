@@ -1,93 +1,82 @@
+import { append, type GrowingInts, growingInts } from "./growing-ints.ts";
+
 /**
- * Vectors of one width, each kept once and known by a number: 0, 1, 2 in the order in which they
- * first came. An open-addressed hash table over one growing array, so that millions stay cheap.
+ * Numbers vectors of one width: 0, 1, 2 in the order of their first use. It is an open-addressed hash table
+ * over one growing array, so that millions of vectors stay cheap.
  */
 export type VectorTable = {
-  readonly size: () => number;
-  /** The number of the vector, a new one for a new vector. The vector is copied. */
-  readonly numberOf: (vector: Int32Array) => number;
-  /** Copies the vector of that number. */
-  readonly copyTo: (number: number, target: Int32Array) => void;
-  /** One component of the vector of that number. */
-  readonly at: (number: number, component: number) => number;
-  /** From now on only those from this number on are known again: few are found faster than many. */
-  readonly forgetBefore: (number: number) => void;
+  readonly width: number;
+  readonly components: GrowingInts;
+  /** A slot holds one more than a vector's number, or 0 if free, then its hash. At most half are in use. */
+  slots: Int32Array;
+  size: number;
 };
 
 export function vectorTable(width: number): VectorTable {
-  let vectors = new Int32Array(width * 1024);
-  // One more than the number of a vector; 0 is free. At most half full, a power of two.
-  let slots = new Int32Array(2048);
-  let size = 0;
-  /** The number of the first vector that has a slot. */
-  let start = 0;
-
-  function add(vector: Int32Array, freeSlot: number): void {
-    if ((size + 1) * width > vectors.length) vectors = enlarged(vectors, width);
-    const first = size * width;
-    for (let at = 0; at < width; at += 1) vectors[first + at] = vector[at] ?? 0;
-    size += 1;
-    slots[freeSlot] = size;
-    if ((size - start) * 2 > slots.length) spread();
-  }
-
-  /** Gives every vector from `start` on a slot, and more slots where they would be too full. */
-  function spread(): void {
-    let length = slots.length;
-    while ((size - start) * 2 > length) length *= 4;
-    slots = length === slots.length ? slots.fill(0) : new Int32Array(length);
-    const mask = length - 1;
-    for (let number = start; number < size; number += 1) {
-      let slot = hashOf(vectors, number * width, width) & mask;
-      while (slots[slot] !== 0) slot = (slot + 1) & mask;
-      slots[slot] = number + 1;
-    }
-  }
-
-  return {
-    size: () => size,
-    numberOf: (vector) => {
-      // Copies that nothing else can change, so that they stay in registers.
-      const [table, known, mask] = [slots, vectors, slots.length - 1];
-      let slot = hashOf(vector, 0, width) & mask;
-      for (let entry = table[slot] ?? 0; entry !== 0; entry = table[slot] ?? 0) {
-        if (isAt(known, (entry - 1) * width, vector)) return entry - 1;
-        slot = (slot + 1) & mask;
-      }
-      add(vector, slot);
-      return size - 1;
-    },
-    copyTo: (number, target) => {
-      const first = number * width;
-      for (let at = 0; at < width; at += 1) target[at] = vectors[first + at] ?? 0;
-    },
-    at: (number, component) => vectors[number * width + component] ?? 0,
-    forgetBefore: (number) => {
-      start = number;
-      spread();
-    },
-  };
+  return { width, components: growingInts(), slots: new Int32Array(256), size: 0 };
 }
 
-function isAt(vectors: Int32Array, start: number, vector: Int32Array): boolean {
-  for (let at = 0; at < vector.length; at += 1) {
-    if (vectors[start + at] !== vector[at]) return false;
+/** Returns the vector's number. The table copies a vector that is new. */
+export function numberOfVector(table: VectorTable, vector: Int32Array): number {
+  const { width, components, slots } = table;
+  const mask = slots.length - 1;
+  const hash = hashOf(vector, width);
+  let at = (hash << 1) & mask;
+  for (let entry = slots[at] ?? 0; entry !== 0; entry = slots[at] ?? 0) {
+    if (slots[at + 1] === hash && holds(table, entry - 1, vector)) return entry - 1;
+    at = (at + 2) & mask;
   }
+  for (let component = 0; component < width; component += 1) {
+    append(components, vector[component] ?? 0);
+  }
+  table.size += 1;
+  slots[at] = table.size;
+  slots[at + 1] = hash;
+  if (table.size * 4 > slots.length) table.slots = doubled(slots);
+  return table.size - 1;
+}
+
+export function componentOf(table: VectorTable, number: number, component: number): number {
+  return table.components.values[number * table.width + component] ?? 0;
+}
+
+/** Fills `target` with the components of a vector, from component `first` on. */
+export function copyComponents(
+  table: VectorTable,
+  number: number,
+  first: number,
+  target: Int32Array,
+): void {
+  const { values } = table.components;
+  const start = number * table.width + first;
+  for (let at = table.width - first - 1; at >= 0; at -= 1) target[at] = values[start + at] ?? 0;
+}
+
+function holds({ components, width }: VectorTable, number: number, vector: Int32Array): boolean {
+  const { values } = components;
+  const start = number * width;
+  for (let at = 0; at < width; at += 1) if (values[start + at] !== vector[at]) return false;
   return true;
 }
 
-function enlarged(numbers: Int32Array, atLeast: number): Int32Array<ArrayBuffer> {
-  const larger = new Int32Array(numbers.length * 2 + atLeast);
-  larger.set(numbers);
+function doubled(slots: Int32Array): Int32Array {
+  const larger = new Int32Array(slots.length * 2);
+  const mask = larger.length - 1;
+  for (let from = 0; from < slots.length; from += 2) {
+    if (slots[from] === 0) continue;
+    const hash = slots[from + 1] ?? 0;
+    let to = (hash << 1) & mask;
+    while (larger[to] !== 0) to = (to + 2) & mask;
+    larger[to] = slots[from] ?? 0;
+    larger[to + 1] = hash;
+  }
   return larger;
 }
 
-/** FNV-1a over whole components, with a last mix since the low bits choose the slot. */
-function hashOf(numbers: Int32Array, start: number, width: number): number {
-  let hash = 0x811c9dc5;
-  for (let at = start; at < start + width; at += 1) {
-    hash = Math.imul(hash ^ (numbers[at] ?? 0), 0x01000193);
-  }
+/** Returns FNV-1a over whole components, mixed once more since the low bits choose the slot. */
+function hashOf(vector: Int32Array, width: number): number {
+  let hash = 0x811c9dc5 | 0;
+  for (let at = 0; at < width; at += 1) hash = Math.imul(hash ^ (vector[at] ?? 0), 0x01000193);
   hash = Math.imul(hash ^ (hash >>> 15), 0x2c1b3c6d);
-  return (hash ^ (hash >>> 13)) >>> 0;
+  return hash ^ (hash >>> 13);
 }

@@ -1,6 +1,6 @@
 import { isData } from "../../bosatsu/evaluate/data.ts";
 import type { Data, Value } from "../../bosatsu/tree/value.ts";
-import { vectorTable } from "../../orders/vector-table.ts";
+import { pairTable } from "../../orders/pair-table.ts";
 
 /**
  * Gives values of one type numbers by how they are built: equal numbers mean equal values. `undefined` for
@@ -8,8 +8,7 @@ import { vectorTable } from "../../orders/vector-table.ts";
  */
 export function formsOf(): (value: Value) => number | undefined {
   /** What was seen of a value up to a part of it, and that part. The type tells what comes next. */
-  const seen = vectorTable(2);
-  const key = new Int32Array(2);
+  const extended = pairTable();
   const simple = new Map<Value, number>();
   const open: Value[] = [];
 
@@ -34,9 +33,7 @@ export function formsOf(): (value: Value) => number | undefined {
       const part = partOf(value);
       if (part === undefined) return undefined;
       if (isData(value)) openFields(value, open);
-      key[0] = form;
-      key[1] = part;
-      form = seen.numberOf(key);
+      form = extended(form, part);
     }
     return form;
   };

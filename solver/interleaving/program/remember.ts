@@ -1,85 +1,66 @@
-import { growingInts } from "../../orders/growing-ints.ts";
-import { vectorTable } from "../../orders/vector-table.ts";
+import { append, growingInts } from "../../orders/growing-ints.ts";
+import { numberAt } from "../../orders/numbers.ts";
+import { pairTable } from "../../orders/pair-table.ts";
 import type { Touch } from "./unfold.ts";
 
-/** Hears which cell is read or written. */
-type Mark = (cell: number) => void;
+/** Runs one atomic piece of a program from a position: changes `cells` and returns a number. */
+type Run = (from: number, cells: Int32Array, touch: Touch) => number;
 
 /**
- * Does what a program does in one piece: changes `cells` and returns the number that came out. `from` is
- * where the program stands, and `run` runs it, which happens once for each reading: what a program does
- * depends on what it reads and on nothing else.
+ * Memoizes `run` by the position and the values that it reads, which are all that it can depend on. Marks in
+ * `touched` every cell that a run reads or writes.
+ *
+ * The memo is a trie of integers, since millions of small objects would cost more than running again.
  */
-export type Remembering = (
-  from: number,
-  cells: Int32Array,
-  mark: Mark,
-  run: (touch: Touch) => number,
-) => number;
-
-/**
- * Remembers in integers alone: millions of small objects would cost more than running the program again.
- * A node stands for where a program began and for what it has read since.
- */
-export function remembering(): Remembering {
-  /** Nodes by the node before and the value read there; those where a program begins, by its place. */
-  const nodes = vectorTable(2);
-  const key = new Int32Array(2);
-  const nodeOf = (before: number, value: number): number => {
-    key[0] = before;
-    key[1] = value;
-    return nodes.numberOf(key);
-  };
-  /** By node: the cell that is read next, or `~at`, where `outcomes` has what comes out; none while unknown. */
+export function remembered(
+  run: Run,
+  touched: boolean[],
+): (from: number, cells: Int32Array) => number {
+  /** Numbers a node by its parent and the value read there, and a root by its position. */
+  const nodeOf = pairTable();
+  /** By node: the cell that is read next, or `~at` for the outcome at that offset. */
   const next: number[] = [];
-  /** For each: the number that comes out, how many cells are written, then each cell and its value. */
+  /** An outcome is the result, the number of writes, then the cell and value of each write. */
   const outcomes = growingInts();
 
-  function learn(
-    from: number,
-    cells: Int32Array,
-    mark: Mark,
-    run: (touch: Touch) => number,
-  ): number {
+  function learn(from: number, cells: Int32Array): number {
     let node = nodeOf(~from, 0);
     const written: number[] = [];
     const known: number[] = [];
-    const result = run((cell, how, value) => {
-      mark(cell);
+    const result = run(from, cells, (cell, how, value) => {
+      touched[cell] = true;
       if (how === "write" && !written.includes(cell)) written.push(cell);
-      // What was read or written before is known, and tells no two runs apart.
+      // The run's earlier reads determine the value of a cell that it has touched already.
       if (known.includes(cell)) return;
       known.push(cell);
       if (how === "write") return;
       next[node] = cell;
       node = nodeOf(node, value);
     });
-    next[node] = ~outcomes.size();
-    outcomes.push(result);
-    outcomes.push(written.length);
+    next[node] = ~outcomes.size;
+    append(outcomes, result);
+    append(outcomes, written.length);
     for (const cell of written) {
-      outcomes.push(cell);
-      outcomes.push(cells[cell] ?? 0);
+      append(outcomes, cell);
+      append(outcomes, numberAt(cells, cell));
     }
     return result;
   }
 
-  return (from, cells, mark, run) => {
+  return (from, cells) => {
     let node = nodeOf(~from, 0);
-    for (;;) {
-      const cell = next[node];
-      if (cell === undefined) return learn(from, cells, mark, run);
-      if (cell < 0) {
-        const at = ~cell;
-        const end = at + 2 + 2 * outcomes.at(at + 1);
-        for (let write = at + 2; write < end; write += 2) {
-          mark(outcomes.at(write));
-          cells[outcomes.at(write)] = outcomes.at(write + 1);
-        }
-        return outcomes.at(at);
-      }
-      mark(cell);
-      node = nodeOf(node, cells[cell] ?? 0);
+    for (let cell = next[node]; cell !== undefined; cell = next[node]) {
+      if (cell < 0) return replay(outcomes.values, ~cell, cells);
+      node = nodeOf(node, numberAt(cells, cell));
     }
+    return learn(from, cells);
   };
+}
+
+function replay(outcomes: Int32Array, at: number, cells: Int32Array): number {
+  const end = at + 2 + 2 * numberAt(outcomes, at + 1);
+  for (let write = at + 2; write < end; write += 2) {
+    cells[numberAt(outcomes, write)] = numberAt(outcomes, write + 1);
+  }
+  return numberAt(outcomes, at);
 }

@@ -1,6 +1,7 @@
 import type { Evaluation } from "../../bosatsu/evaluate/evaluate.ts";
 import type { Place } from "../../bosatsu/tree/source.ts";
 import { type Fn, unit, type Value } from "../../bosatsu/tree/value.ts";
+import { blocked } from "../../orders/interleavings.ts";
 import { type Action, asAction } from "../../program/actions.ts";
 import { sourceFault } from "../../program/fault.ts";
 import type { SharedCell } from "./cells.ts";
@@ -16,7 +17,7 @@ export type Unfolding = {
   readonly start: (program: Value, place: Place) => number;
   /**
    * Takes the one atomic step at a position: changes `cells`, tells `touch` what it reads and writes,
-   * and gives the position after; `waits` when it has to wait for another program.
+   * and gives the position after; `blocked` when it has to wait for another program.
    */
   readonly step: (position: number, cells: Int32Array, touch: Touch) => number;
   /** Reads with a program that only reads. */
@@ -27,8 +28,6 @@ export type Touch = (cell: number, how: "read" | "write", value: number) => void
 
 /** The position of every program that has come to its end. */
 export const ended = 0;
-
-export const waits = -1;
 
 /** A program that is run in one piece and answers. */
 type Question = Pick<Property, "holds" | "name" | "place">;
@@ -61,7 +60,7 @@ export function unfold(cells: readonly SharedCell[], evaluation: Evaluation): Un
       const stop = all.stops[position];
       if (stop === undefined) throw new Error(`there is no step at position ${position}`);
       const after = stepped(all, stop, state, touch);
-      return after === undefined ? waits : positionAt(all, after, stop.place);
+      return after === undefined ? blocked : positionAt(all, after, stop.place);
     },
     ask: (question, state, touch) => answered(all, question, state, touch),
   };
