@@ -1,22 +1,73 @@
-/** Operations on one counter that run at the same time. */
-export const counterSource = {
+import { readFileSync } from "node:fs";
+import type { Source } from "../../solver/bosatsu/tree/source.ts";
+import { factorial } from "../../solver/orders/subset-table.ts";
+
+/** One model, written for the solver and for SPIN. Every property of it holds. */
+export type Case = {
+  readonly sources: readonly Source[];
+  readonly scenario: string;
+  /** The Promela file in this folder, and its N. */
+  readonly promela: string;
+  readonly size: number;
+  readonly interleavings: bigint;
+  /** Whether operations can reach one position, so that the solver needs fewer states than SPIN. */
+  readonly isReduced: boolean;
+};
+
+/** Returns the demo's outbox with `size` writers and the relay that stays below the watermark. */
+export function outbox(size: number): Case {
+  const demo = new URL("../../content/demos/interleaving/outbox/", import.meta.url);
+  const handlers = [...Array.from({ length: size }, () => "record"), "relay_below_watermark"];
+  return {
+    sources: ["outbox.bosatsu", "outbox.properties.bosatsu"].map((path) => ({
+      path,
+      text: readFileSync(new URL(path, demo), "utf8"),
+    })),
+    scenario: scenarioOf(handlers, ["no event is skipped", "both events are delivered"]),
+    promela: "outbox.pml",
+    size,
+    interleavings: interleavingsOf(size + 1, 2),
+    isReduced: false,
+  };
+}
+
+/** Returns `size` operations that add different amounts to one counter. */
+export function counter(size: number): Case {
+  return {
+    sources: [counterSource],
+    scenario: scenarioOf(Array.from({ length: size }, () => "add_computed")),
+    promela: "counter.pml",
+    size,
+    interleavings: interleavingsOf(size, 3),
+    isReduced: true,
+  };
+}
+
+/** Gives operation n the input 2^n, so that no two sets of amounts have the same sum. */
+function scenarioOf(handlers: readonly string[], properties?: readonly string[]): string {
+  const operations = handlers.map((operation, at) => ({
+    id: `o${at}`,
+    operation,
+    input: String(2 ** at),
+  }));
+  return JSON.stringify({ schema: "yichus.scenario/1", operations, properties });
+}
+
+function interleavingsOf(operations: number, steps: number): bigint {
+  return factorial(operations * steps) / factorial(steps) ** BigInt(operations);
+}
+
+const counterSource = {
   path: "counter.bosatsu",
   text: `package Counter
 
 from Yichus/IO import IO, bind, cell, pure, read, transaction, write
 from Yichus/Interleaving import Property, AlwaysAtEnd, Sometimes
 
-export (add_twice, add_computed, properties)
+export (add_computed, properties)
 exposes (Yichus/IO, Yichus/Interleaving)
 
 counter = cell("counter", 0)
-
-# Four steps.
-def add_twice(by: Int) -> IO[Unit]:
-  first <- counter.read().bind()
-  _ <- counter.write(first.add(by)).bind()
-  second <- counter.read().bind()
-  counter.write(second.add(by))
 
 # Three steps: read, compute, write.
 def add_computed(by: Int) -> IO[Unit]:
@@ -34,41 +85,3 @@ properties: List[Property] = [
 ]
 `,
 };
-
-export type Case = {
-  readonly name: string;
-  readonly en: string;
-  readonly ja: string;
-  readonly handler: "add_twice" | "add_computed";
-  /** What each operation adds; they do not fall. */
-  readonly amounts: readonly number[];
-};
-
-/** Each with the milliseconds that the whole may take. */
-export const cases: readonly (Case & { readonly msMost: number })[] = [
-  {
-    name: "four-different",
-    en: "4 operations of 4 steps, all different",
-    ja: "4 ステップの操作 4 件（すべて違う）",
-    handler: "add_twice",
-    amounts: [1, 10, 100, 1000],
-    msMost: 100,
-  },
-  {
-    name: "eight-equal",
-    en: "8 operations of 3 steps, all equal",
-    ja: "3 ステップの操作 8 件（すべて同じ）",
-    handler: "add_computed",
-    amounts: [1, 1, 1, 1, 1, 1, 1, 1],
-    msMost: 3000,
-  },
-];
-
-/** All different, so that none is told by another: what a curve is drawn through. */
-export const growing: readonly Case[] = [2, 3, 4, 5, 6].map((count) => ({
-  name: `${count}-different`,
-  en: `${count} operations of 3 steps, all different`,
-  ja: `3 ステップの操作 ${count} 件（すべて違う）`,
-  handler: "add_computed",
-  amounts: Array.from({ length: count }, (_, at) => 2 ** at),
-}));

@@ -1,33 +1,56 @@
-import { type Compilation, compile } from "../../solver/bosatsu/compile.ts";
+import { compile } from "../../solver/bosatsu/compile.ts";
 import { modelOf } from "../../solver/interleaving/check.ts";
 import { exploreGroups } from "../../solver/interleaving/explore.ts";
 import { judge } from "../../solver/interleaving/judge.ts";
-import type { FigurePlan, Found, Part, Sample } from "../harness/part.ts";
-import { threadTime } from "../harness/timing.ts";
-import { statesByHand } from "./by-hand.ts";
-import { type Case, cases, counterSource, growing } from "./cases.ts";
+import { type Found, type Part, paired, type Sample } from "../harness/part.ts";
+import { inTurnsByClock } from "../harness/timing.ts";
+import { type Case, counter, outbox } from "./cases.ts";
+import { withSpin } from "./spin.ts";
 
-const byHand = {
-  en: "an explorer of the same states, by hand",
-  ja: "同じ状態を探索する手書きコード",
+const spin = {
+  en: "SPIN's compiled verifier, without reduction",
+  ja: "SPIN のコンパイル済み検証器（半順序簡約なし）",
 };
 
+const besideSpin = { unit: "ms", better: "less", reference: spin } as const;
+
 /**
- * How fast interleavings are explored, with all properties asked in each state, the counts and the
- * schedules, beside a hand-written explorer that only visits the states.
+ * Measures exploring in a warm process, with verdicts, exact counts and schedules, beside a run of SPIN's
+ * verifier on the same model in Promela. Neither time includes compiling the model.
  */
 export const exploringPart: Part = {
   name: "exploring",
-  figures: cases.map(
-    ({ name, en, ja, msMost }): FigurePlan => ({
-      id: `interleaving/${name}`,
-      title: { en, ja },
-      unit: "ms",
-      better: "less",
-      reference: byHand,
-      target: { of: "value", limit: msMost },
-    }),
-  ),
+  slow: true,
+  roundsMax: 3,
+  figures: [
+    {
+      id: "interleaving/outbox-five",
+      title: {
+        en: "an outbox with 5 writers and a relay",
+        ja: "書き手 5 件とリレーのアウトボックス",
+      },
+      ...besideSpin,
+      target: { of: "ratio", limit: 10 },
+    },
+    {
+      id: "interleaving/outbox-six",
+      title: {
+        en: "an outbox with 6 writers and a relay",
+        ja: "書き手 6 件とリレーのアウトボックス",
+      },
+      ...besideSpin,
+      target: { of: "value", limit: 5000 },
+    },
+    {
+      id: "interleaving/seven-different",
+      title: {
+        en: "7 operations of 3 steps, all different",
+        ja: "3 ステップの操作 7 件（すべて違う）",
+      },
+      ...besideSpin,
+      target: { of: "ratio", limit: 1 },
+    },
+  ],
   curves: [
     {
       id: "interleaving/operations",
@@ -37,67 +60,57 @@ export const exploringPart: Part = {
         ja: "3 ステップの操作の数（すべて違う）",
       },
       unit: "ms",
-      series: [{ en: "the whole", ja: "全体" }, byHand],
+      series: [
+        { en: "yichus", ja: "yichus" },
+        { en: "SPIN", ja: "SPIN" },
+      ],
     },
   ],
-  measure(rounds): Found {
-    const compilation = compile([counterSource]);
-    if (compilation.failed) throw new Error("the benchmark's program does not compile");
-    const line = growing.map(({ amounts, ...each }) => ({
-      at: amounts.length,
-      times: timesOf(compilation, { ...each, amounts }, rounds),
-    }));
+  async measure(rounds): Promise<Found> {
+    // The first two rounds warm the process up.
+    const five = (await timesOf(outbox(5), rounds + 2)).slice(2);
+    const six = await timesOf(outbox(6), rounds);
+    const line = new Map<number, readonly Sample[]>();
+    for (const size of [4, 5, 6, 7]) line.set(size, await timesOf(counter(size), rounds));
     return {
-      figures: Object.fromEntries(
-        cases.map((each) => [`interleaving/${each.name}`, timesOf(compilation, each, rounds)]),
-      ),
+      figures: {
+        "interleaving/outbox-five": five,
+        "interleaving/outbox-six": six,
+        "interleaving/seven-different": line.get(7) ?? [],
+      },
       curves: {
         "interleaving/operations": (["value", "reference"] as const).map((way) =>
-          line.map(({ at, times }) => ({ at, values: times.map((time) => time[way]) })),
+          [...line].map(([at, times]) => ({ at, values: times.map((time) => time[way]) })),
         ),
       },
     };
   },
 };
 
-/** A turn is at least so long, since the clock of a thread moves in steps of some milliseconds. */
-const turnLeastMs = 60;
-
-/** Measures one case. Throws when the solver sees another number of states than the explorer by hand. */
-function timesOf(compilation: Compilation, each: Case, rounds: number): readonly Sample[] {
-  const scenario = scenarioOf(each);
-  const counted = statesByHand(each);
-  const once = (repeats: number): Sample => {
-    const reference = threadTime(() => {
-      for (let left = repeats; left > 0; left -= 1) statesByHand(each);
-    });
-    // A model remembers what was explored of it.
-    const models = Array.from({ length: repeats }, () =>
-      modelOf(compilation, [counterSource], scenario),
-    );
-    let states = 0;
-    const value = threadTime(() => {
-      for (const model of models) {
-        const exploration = exploreGroups(model, Number.MAX_SAFE_INTEGER);
-        judge(model, exploration);
-        states = exploration.groups.reduce((sum, { graph }) => sum + graph.nodes, 0);
-      }
-    });
-    if (states !== counted) throw new Error(`${each.en}: ${states} states, by hand ${counted}`);
-    return { value: value / repeats, reference: reference / repeats };
+/** Measures one case. Throws when a verdict, the count of interleavings or the number of states is wrong. */
+async function timesOf(each: Case, rounds: number): Promise<readonly Sample[]> {
+  const compilation = compile(each.sources);
+  if (compilation.failed) throw new Error("the benchmark's program does not compile");
+  const states = { ours: 0, spin: 0 };
+  const explore = (): void => {
+    // A model keeps its positions and values, so each round loads a new one.
+    const model = modelOf(compilation, each.sources, each.scenario);
+    const exploration = exploreGroups(model, Number.MAX_SAFE_INTEGER);
+    const { judgements, interleavings } = judge(model, exploration);
+    const verdicts = judgements.map(({ verdict }) => verdict);
+    if (interleavings !== each.interleavings || verdicts.some((verdict) => verdict !== "holds")) {
+      throw new Error(`${each.promela}: ${interleavings} interleavings, ${verdicts.join(", ")}`);
+    }
+    states.ours = exploration.groups.reduce((sum, { graph }) => sum + graph.nodes, 0);
   };
-  // The first rounds are for the compiler.
-  once(1);
-  const { value, reference } = once(1);
-  const repeats = Math.ceil(turnLeastMs / Math.max(1, Math.min(value, reference)));
-  return Array.from({ length: rounds }, () => once(repeats));
-}
-
-function scenarioOf({ handler, amounts }: Case): string {
-  const operations = amounts.map((amount, at) => ({
-    id: `o${at}`,
-    operation: handler,
-    input: String(amount),
-  }));
-  return JSON.stringify({ schema: "yichus.scenario/1", operations });
+  const [values, references] = await withSpin(each, (verify) => {
+    const reference = (): void => {
+      states.spin = verify();
+    };
+    return inTurnsByClock([explore, reference], rounds);
+  });
+  if (each.isReduced ? states.ours >= states.spin : states.ours !== states.spin) {
+    throw new Error(`${each.promela}: ${states.ours} states, ${states.spin} in SPIN`);
+  }
+  return paired(values, references);
 }

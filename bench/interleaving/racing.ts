@@ -11,7 +11,7 @@ const demo = (name: string) => readFileSync(new URL(`${name}.sql`, demos), "utf8
 
 const each = { en: "running each order", ja: "すべての順序を実行" };
 
-/** Some who buy one ticket: the first is told by the lock, the others find none. */
+/** Returns a race of these buyers for the last ticket. */
 const buyers = (names: readonly string[]) => `
 -- setup
 create table products (id int primary key, stock int not null);
@@ -30,20 +30,12 @@ commit;`,
 -- rule: one ticket is sold once
 select count(*) <= 1 from orders;`;
 
-/** How fast every order of transactions is decided on a server that runs, at READ COMMITTED. */
+/** Measures deciding every order of transactions on a running server, at READ COMMITTED. */
 export const racingPart: Part = {
   name: "racing",
   slow: true,
   roundsMax: 5,
   figures: [
-    {
-      id: "interleaving/race-two",
-      title: { en: "two transactions of 5 statements", ja: "5 文のトランザクション二つ" },
-      unit: "ms",
-      better: "less",
-      reference: each,
-      target: { of: "value", limit: 500 },
-    },
     {
       id: "interleaving/race-outbox",
       title: { en: "three transactions, 420 orders", ja: "トランザクション三つ、420 通りの順序" },
@@ -79,7 +71,6 @@ export const racingPart: Part = {
       const times = await inTurnsByClock(
         [
           race(ticket, false),
-          race(ticket, true),
           race(outbox, false),
           race(outbox, true),
           race(buyers(["ana", "ben", "clara"]), false),
@@ -88,9 +79,8 @@ export const racingPart: Part = {
       );
       return {
         figures: {
-          "interleaving/race-two": paired(times[0], times[1]),
-          "interleaving/race-outbox": paired(times[2], times[3]),
-          "interleaving/race-three": paired(times[4], times[0]),
+          "interleaving/race-outbox": paired(times[1], times[2]),
+          "interleaving/race-three": paired(times[3], times[0]),
         },
       };
     } finally {

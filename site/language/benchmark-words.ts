@@ -58,6 +58,7 @@ const en = {
     "no-server": "the machine had no PostgreSQL",
     "no-pgbench": "the machine had no pgbench",
     "no-browser": "the machine had no browser",
+    "no-spin": "the machine had no SPIN or no C compiler",
     quick: "left out by --quick",
     failed: "the measurement failed",
   } satisfies Reasons,
@@ -74,7 +75,8 @@ const en = {
       "Programs in Bosatsu run as JavaScript closures, without generated code. The reference is the same algorithm in plain TypeScript.",
     admission:
       "The solver reads a batch, decides, explains each refusal and replays the answer. The reference is a simple loop that knows all numbers in advance, and neither explains nor replays.",
-    interleaving: "The reference is an explorer written by hand for this model.",
+    interleaving:
+      "Models are compared with SPIN on the same model in Promela, races with running each order.",
     ledger:
       "Each way is one function call to a PostgreSQL server whose commits reach the disk. The transfer between locked accounts does what pgledger does.",
     manifest:
@@ -145,6 +147,7 @@ const ja: BenchmarkWords = {
     "no-server": "マシンに PostgreSQL がなかった",
     "no-pgbench": "マシンに pgbench がなかった",
     "no-browser": "マシンにブラウザーがなかった",
+    "no-spin": "マシンに SPIN または C コンパイラーがなかった",
     quick: "--quick により省いた",
     failed: "計測に失敗した",
   },
@@ -161,7 +164,8 @@ const ja: BenchmarkWords = {
       "Bosatsuのプログラムは、コードを生成せず、JavaScriptのクロージャーとして動きます。基準は、同じアルゴリズムをTypeScriptで書いたものです。",
     admission:
       "ソルバーはバッチを読み、判定し、見送りの理由を説明し、結果をリプレイします。基準は、数値をすべて事前に与えた単純なループで、説明もリプレイもしません。",
-    interleaving: "基準は、このモデルのために手で書いた探索プログラムです。",
+    interleaving:
+      "モデルは Promela で書いた同じモデルの SPIN と、レースはすべての順序の実行と比べます。",
     ledger:
       "コミットがディスクに書き込まれるPostgreSQLサーバーで計測しました。どの方法も、関数を1回呼び出します。ロックした口座間の振替は、pgledgerと同じ手順です。",
     manifest: "空のフォルダーで実行し、出力をバイト単位で比べます。",
