@@ -3,16 +3,13 @@ import { command, type Program } from "@receipts/command-line/table.ts";
 import self from "./package.json" with { type: "json" };
 import { raceClaim } from "./race-claim.ts";
 
-const about = "the claims, with what each races";
-
-/** One command for each claim would say no more than its name. */
 const race = command({
   name: "race",
   about: "try every order of the statements that functions of the ledger send",
   notes: `
 Exit status: 0 the claim holds in every order; 1 it does not; 2 it could not be raced.`,
   operands: {
-    claims: { takes: "file", about, reads: true },
+    claims: { takes: "file", about: "the source file of the claims", reads: true },
     claim: { about: "the name of one of them" },
   },
   flags: {

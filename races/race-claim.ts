@@ -1,9 +1,9 @@
 import { createHash } from "node:crypto";
 import type { World } from "@receipts/command-line/world.ts";
 import { encodeRace } from "@receipts/formats/race.ts";
-import { isBroken } from "@receipts/formats/race-walk.ts";
 import { raceCalls } from "../solver/race/library/race-calls.ts";
 import { raceText } from "../solver/race/report/text.ts";
+import { holdsAt } from "../solver/race/result/outcomes.ts";
 import { useServer } from "../solver/race/server/use-server.ts";
 import { claims } from "./claims.ts";
 
@@ -16,7 +16,7 @@ type Given = {
   readonly result: string | undefined;
 };
 
-/** Races one claim, and gives the exit status. */
+/** Races one claim, and returns the exit status. */
 export async function raceClaim(
   { claims: path, claim, result }: Given,
   { files, out, error, write }: World,
@@ -43,7 +43,5 @@ export async function raceClaim(
   }
   write([{ path: result, text: encodeRace(race) }]);
   out(raceText(race, width));
-  return race.levels.every(({ orders, outcomes }) => orders !== null && !outcomes.some(isBroken))
-    ? 0
-    : 1;
+  return race.levels.every(holdsAt) ? 0 : 1;
 }

@@ -5,13 +5,13 @@ import { findingsOf, tooLarge } from "../program/findings.ts";
 import { checkInterleavings, type Inquiry } from "./check.ts";
 import { interleavingText } from "./result/text.ts";
 
-/** A check as a process would give it: all texts, and the exit status. */
+/** The outcome of a check as a command prints it, with its exit status. */
 export type InterleavingAnswer = {
   /** 0: every property holds. 1: one is violated or inconclusive. 2: nothing could be run. */
   readonly status: 0 | 1 | 2;
-  /** What was found; none on 2. */
+  /** The result; absent with status 2. */
   readonly interleaving?: Interleaving;
-  /** The result file's text; none on 2. */
+  /** The result file's text; `undefined` with status 2. */
   readonly result: string | undefined;
   /** The result for people; empty on 2. */
   readonly text: string;
@@ -21,7 +21,7 @@ export type InterleavingAnswer = {
   readonly problems: string;
 };
 
-/** Checks and puts everything into words. The same for a command and for a page. */
+/** Runs the check and renders its result, for the command and for the page. */
 export async function answerInquiry(inquiry: Inquiry): Promise<InterleavingAnswer> {
   try {
     const checked = await checkInterleavings(inquiry);

@@ -21,7 +21,7 @@ import { simulate } from "./simulate.ts";
 export type Inquiry = {
   readonly sources: readonly Source[];
   readonly scenario: Source;
-  /** One schedule to follow in place of all. */
+  /** A schedule to replay instead of exploring. */
   readonly replay?: Source | undefined;
   readonly options: InquiryOptions;
 };
@@ -30,7 +30,7 @@ type InquiryOptions = CompileOptions &
   MeterOptions & {
     /** Exploring stops after this many steps. */
     readonly bound: number;
-    /** Hears what is about to be done. */
+    /** Called before each stage. */
     readonly onStage?: ((stage: InquiryStage) => void) | undefined;
   };
 
@@ -41,14 +41,13 @@ export type Checked = {
   readonly texts: ReadonlyMap<string, string>;
 } & (
   | { readonly ok: true; readonly interleaving: Interleaving }
-  /** Without a fault it is the compiler's problems that stopped it. */
+  /** `fault` is `undefined` when the compiler's problems stopped the check. */
   | { readonly ok: false; readonly fault: Fault | undefined }
 );
 
 /**
- * The whole of the check, in the order it runs: sources and scenario become a model, properties that
- * could say nothing are reported, the model is explored, and every property is judged in what was
- * found.
+ * Compiles sources and scenario into a model, reports vacuous properties, explores the model, and judges every
+ * property.
  */
 export async function checkInterleavings(inquiry: Inquiry): Promise<Checked> {
   const { sources, scenario, replay, options } = inquiry;
@@ -69,7 +68,7 @@ export async function checkInterleavings(inquiry: Inquiry): Promise<Checked> {
   }
 }
 
-/** The model of a scenario in packages that compile. Throws a `FaultError` when they do not fit. */
+/** Returns the model of a scenario. Throws a `FaultError` when it does not fit the compiled packages. */
 export function modelOf(
   { packages }: Pick<Compilation, "packages">,
   sources: readonly Source[],

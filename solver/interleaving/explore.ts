@@ -5,7 +5,7 @@ import type { Model } from "./program/model.ts";
 import { remembered } from "./program/remember.ts";
 import { ended } from "./program/unfold.ts";
 
-/** Operations that share a cell or a property with each other and with no other, and all they can do. */
+/** Operations that share cells or properties only with each other, and their state graph. */
 export type Group = {
   /** Places in the scenario, ascending; thread n of the graph is member n. */
   readonly members: readonly number[];
@@ -17,11 +17,11 @@ export type Group = {
   readonly properties: readonly Answers[];
 };
 
-/** A property in every state of a group. */
+/** The value of one property in every state of a group. */
 type Answers = {
   /** By node: 1 for true. */
   readonly answers: Uint8Array;
-  /** By cell: whether it was seen to read it. */
+  /** By cell: whether the property read it in some state. */
   readonly reads: readonly boolean[];
 };
 
@@ -33,10 +33,9 @@ export type Exploration = {
 };
 
 /**
- * Explores operations apart as far as that is sound. It begins with each operation alone and joins
- * those that were seen to touch one cell, or that a property joins, until nothing has to be joined. In
- * the end no group ever saw a cell that another one touches: so whatever the others do, it behaves as
- * it did alone (by induction on the steps of an interleaving).
+ * Explores operations in separate groups as far as that is sound. It starts with each operation alone, and
+ * merges groups that touched one cell or that one property reads, until none are left to merge. No group then
+ * touches a cell of another, so it behaves in any interleaving as it did alone (by induction on the steps).
  */
 export function exploreGroups(model: Model, stepsMax: number): Exploration {
   let steps = 0;
@@ -58,7 +57,7 @@ export function exploreGroups(model: Model, stepsMax: number): Exploration {
   return { groups, complete: groups.every(({ graph }) => graph.complete), steps };
 }
 
-/** Throws a `FaultError` when there are too many of them. */
+/** Explores one group. Throws a `FaultError` when it has more than `threadsMax` members. */
 function explored(model: Model, members: readonly number[], stepsMax: number): Group {
   if (members.length > threadsMax) {
     throw questionFault(
@@ -96,7 +95,7 @@ function answersIn({ properties, cells, unfolding }: Model, graph: Graph): reado
   });
 }
 
-/** What belongs together: the members of a group, and of groups that share a cell or a property. */
+/** Yields the sets of operations that must be explored together. */
 function* linksOf(
   { cells, properties }: Model,
   groups: readonly Group[],
@@ -110,7 +109,7 @@ function* linksOf(
   }
 }
 
-/** Whether a group touches a cell that the property reads in any state of any group. */
+/** Returns whether a group touches a cell that the property reads in any state of any group. */
 export function isAbout(groups: readonly Group[], property: number, { touched }: Group): boolean {
   return touched.some(
     (is, cell) => is && groups.some(({ properties }) => properties[property]?.reads[cell] === true),

@@ -13,7 +13,7 @@ import { type Exploration, type Group, isAbout } from "./explore.ts";
 import type { Model } from "./program/model.ts";
 import type { Property } from "./program/properties.ts";
 
-/** What is said of a property. */
+/** The verdict on a property, with its evidence. */
 export type Judgement = {
   readonly property: Pick<Property, "name" | "expect" | "moment">;
   readonly verdict: "holds" | "violated" | "inconclusive";
@@ -22,7 +22,7 @@ export type Judgement = {
   readonly cells: readonly number[];
   /** Whole interleavings that break an always or reach a sometimes. */
   readonly interleavings: bigint | undefined;
-  /** Places of operations in the order in which they step; the shortest that shows it. */
+  /** The clearest schedule that breaks an always or reaches a sometimes. */
   readonly shown: Shown | undefined;
 };
 
@@ -35,11 +35,11 @@ type Shown = {
 
 export type Judged = {
   readonly judgements: readonly Judgement[];
-  /** Of all operations; `undefined` when the bound stopped the exploration. */
+  /** The number of all interleavings; `undefined` when the bound stopped the exploration. */
   readonly interleavings: bigint | undefined;
 };
 
-/** What is said of the program itself when operations may wait for each other. */
+/** Freedom from deadlock, which is checked whenever an operation may wait. */
 const endsProperty = {
   name: "every operation comes to its end",
   expect: "always",
@@ -88,7 +88,7 @@ function judgeIn(group: Group, property: Property, about: About): Judgement {
   const answers = group.properties[at]?.answers;
   const wanted = property.expect === "sometimes" ? 1 : 0;
   const isAtEnd = property.moment === "end";
-  // Cut short, the group may still have to be joined with others, whose steps then belong to the end.
+  // After an incomplete search, the group may still depend on others, so its end states are not final.
   const isJudged = !isAtEnd || exploration.complete || exploration.groups.length === 1;
   const shows = (node: number): boolean =>
     isJudged && answers?.[node] === wanted && (!isAtEnd || allEnded(group.graph, node));
@@ -134,8 +134,8 @@ function judgeEnds(exploration: Exploration, counting: Counting | undefined): Ju
 }
 
 /**
- * The way in terms of operations. To the end belongs that all others have run as well; `undefined`
- * when they cannot.
+ * Translates a path into an order of operations. With `toTheEnd`, appends a complete run of every other group,
+ * and returns `undefined` if one cannot finish.
  */
 function shownBy(path: Path, group: Group, toTheEnd: Exploration | undefined): Shown | undefined {
   const order = (members: readonly number[], { threads }: Path): number[] =>
@@ -156,11 +156,11 @@ function shownBy(path: Path, group: Group, toTheEnd: Exploration | undefined): S
 
 type Counting = {
   readonly all: bigint;
-  /** Interleavings that pass through a state of the group that shows something. */
+  /** Counts the interleavings that pass through a node of the group for which `shows` is true. */
   readonly passing: (group: Group, shows: (node: number) => boolean) => bigint;
-  /** Interleavings in which all come to their end, the group in a state that shows something. */
+  /** Counts the interleavings in which all operations finish, the group in a node for which `shows` is true. */
   readonly ending: (group: Group, shows: (node: number) => boolean) => bigint;
-  /** Interleavings that pass in every group through allowed states only. */
+  /** Counts the interleavings that visit only allowed nodes in every group. */
   readonly where: (isAllowed: (group: Group, node: number) => boolean) => bigint;
 };
 

@@ -1,7 +1,7 @@
 import type { Model } from "./program/model.ts";
 import type { Property } from "./program/properties.ts";
 
-/** What is wrong with a property before anything has run. */
+/** A defect of a property that shows before exploring. */
 export type Doubt = {
   readonly property: Property;
   readonly verdict: "violated" | "inconclusive";
@@ -9,8 +9,8 @@ export type Doubt = {
 };
 
 /**
- * Finds properties about which exploring would say nothing, and those that are false already. When
- * there is one, nothing is explored: a verdict on the rest would be taken for one on the whole.
+ * Finds properties that are vacuous, unpaired or false at the start. The caller then explores nothing, since
+ * readers would take a verdict on the rest for a verdict on the whole.
  */
 export function precheck(model: Model): readonly Doubt[] {
   const read = model.properties.map((property) => startOf(model, property));

@@ -1,29 +1,21 @@
 import { type ExactJson, isJsonArray, readExactJson } from "@receipts/formats/exact-json.ts";
 import type { Source } from "../bosatsu/tree/source.ts";
-import { FaultError } from "../program/fault.ts";
+import { type FaultError, sourcesFault } from "../program/fault.ts";
 import type { Model } from "./program/model.ts";
 import { simulate } from "./simulate.ts";
 
 /**
- * The order that a schedule gives, as places of operations: an array of ids, one for each step, or a
- * result, whose `schedule` counts. Throws a `FaultError` where it cannot be followed.
+ * Reads a schedule, either an array of ids or a result with a `schedule`, and returns the index of the
+ * operation for each step. Throws a `FaultError` when the model cannot follow it.
  */
 export function readSchedule(model: Model, { path, text }: Source): readonly number[] {
   const read = readExactJson(text);
   if (!read.ok) {
     const { line, column, message } = read.problem;
-    throw new FaultError({
-      at: { tag: "sources" },
-      message: `${path}:${line}:${column}: ${message}.`,
-      hint: undefined,
-    });
+    throw sourcesFault(`${path}:${line}:${column}: ${message}.`);
   }
   const refuse = (pointer: string, message: string): FaultError =>
-    new FaultError({
-      at: { tag: "sources" },
-      message: `${path}: at ${pointer}: ${message}.`,
-      hint: undefined,
-    });
+    sourcesFault(`${path}: at ${pointer}: ${message}.`);
   const { ids, pointerOf } = idsIn(read.value, refuse);
   const order = ids.map((id, at) => {
     const place = model.operations.findIndex((operation) => operation.id === id);

@@ -11,7 +11,7 @@ export type Simulation = {
   readonly holds: readonly (readonly boolean[])[];
   /** Whether all operations have come to their end. */
   readonly ended: boolean;
-  /** Why the order could not be followed to its end: the operation at this place of it cannot step. */
+  /** The index in the order at which an operation could not step, and why. */
   readonly stopped: { readonly at: number; readonly because: "ended" | "waits" } | undefined;
 };
 
@@ -72,7 +72,7 @@ export function simulate(model: Model, order: readonly number[]): Simulation {
     const next = unfolding.step(position, after, (cell, how, value) => {
       const { name = "", shown } = model.cells[cell] ?? {};
       const touch = { cell: name, value: shown?.(value) ?? null };
-      // A step that looks twice sees the same twice.
+      // List a repeated access with the same value once.
       if (!touches[how].some((known) => known.cell === name && isSame(known, touch))) {
         touches[how].push(touch);
       }

@@ -3,7 +3,7 @@ import type { Source } from "../bosatsu/tree/source.ts";
 import { boundDefault } from "../limits.ts";
 import { answerInquiry, type InterleavingAnswer } from "./answer.ts";
 
-/** Handlers and properties of one small package, as its body; `export` may stand anywhere in it. */
+/** Wraps handlers and properties in a package. `export` lines may stand anywhere in the body. */
 export function smallPackage(body: string): Source {
   const exports = [...body.matchAll(/^export \(?(.+?)\)?$/gm)].map(([, names]) => names);
   const text = `package Small
@@ -17,7 +17,7 @@ ${body.replaceAll(/^export .*$/gm, "")}`;
   return { path: "small.bosatsu", text };
 }
 
-/** Operations written as `id: handler input`, separated by commas. */
+/** Builds a scenario from operations written as `id: handler input`, separated by commas. */
 export function scenarioOf(
   operations: string,
   rest: Readonly<Record<string, unknown>> = {},
@@ -51,7 +51,7 @@ export async function check(...asked: Parameters<typeof ask>): Promise<Interleav
   return decodeInterleaving(result);
 }
 
-/** One line a property: name, verdict, how many interleavings show it, and the schedule that does. */
+/** Returns a line for each property: name, verdict, count of interleavings, schedule and preemptions. */
 export function verdicts({ properties, schedules }: Interleaving): readonly string[] {
   return properties.map(({ name, verdict, interleavings, schedule, reason }) => {
     const shown = schedule === null ? undefined : schedules[schedule];

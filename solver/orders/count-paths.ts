@@ -4,10 +4,10 @@ import { numberAt } from "./numbers.ts";
 /** How many interleavings there are of each length in steps; exact. */
 export type Counts = readonly bigint[];
 
-/** The nodes of a complete graph in an order in which every edge goes forward. */
+/** A topological order of a complete graph. */
 export type Order = {
   readonly nodes: Int32Array;
-  /** By node, when every way to it has the same length: that length. */
+  /** By node: its depth; `undefined` when paths of different lengths lead to one node. */
   readonly depths: Int32Array | undefined;
 };
 
@@ -41,12 +41,12 @@ function sorted({ nodes, first, target }: Graph): Int32Array {
   return order;
 }
 
-/** A last node, and how many ways lead to it. */
+/** A node without edges, and the number of paths to it. */
 export type Ending = { readonly node: number; readonly counts: Counts };
 
 /**
- * How many whole interleavings pass through allowed nodes only, by the node in which they end.
- * Interchangeable threads are counted as the different threads that they are.
+ * Counts the complete interleavings that visit only allowed nodes, by their last node. An edge counts once for
+ * each thread that could take it.
  */
 export function endingPaths(
   graph: Graph,
@@ -60,7 +60,7 @@ export function endingPaths(
   );
 }
 
-/** How many there are, by their length. */
+/** Counts the complete interleavings that visit only allowed nodes, by length. */
 export function countPaths(
   graph: Graph,
   order: Order,
@@ -69,14 +69,13 @@ export function countPaths(
   return sumOf(endingPaths(graph, order, isAllowed));
 }
 
-/** Of all these endings together. */
 export function sumOf(endings: readonly Ending[]): Counts {
   const sum: bigint[] = [];
   for (const { counts } of endings) addTo(sum, counts, 0, 1n);
   return sum;
 }
 
-/** As long as every count is a safe integer, and so exact; `undefined` when one is not. */
+/** Counts in doubles. Returns `undefined` when nodes have no single depth or a count exceeds the safe integers. */
 function smallPaths(
   graph: Graph,
   { nodes, depths }: Order,
@@ -91,7 +90,7 @@ function smallPaths(
     const node = numberAt(nodes, at);
     const here = ways[node] ?? 0;
     if (here === 0 || !isAllowed(node)) continue;
-    // A sum that was rounded on its way is no longer safe either.
+    // A sum that was rounded earlier is above the limit too.
     if (here > Number.MAX_SAFE_INTEGER) return undefined;
     const end = numberAt(first, node + 1);
     if (first[node] === end) endings.push(endingAt(node, numberAt(depths, node), BigInt(here)));
@@ -130,7 +129,7 @@ function endingAt(node: number, length: number, ways: bigint): Ending {
   return { node, counts };
 }
 
-/** Ways of several lengths may lead to a node. */
+/** Counts by length in every node, for graphs in which paths of different lengths meet. */
 function paths(
   graph: Graph,
   { nodes }: Order,
@@ -157,7 +156,7 @@ function paths(
   return endings;
 }
 
-/** Sparse below the shortest length: those places stay holes and read as none. */
+/** Adds `counts`, shifted by `longer` and multiplied by `factor`. Lengths that no path has stay holes. */
 function addTo(sum: bigint[], counts: readonly bigint[], longer: number, factor: bigint): void {
   counts.forEach((count, length) => {
     const at = length + longer;
@@ -165,7 +164,7 @@ function addTo(sum: bigint[], counts: readonly bigint[], longer: number, factor:
   });
 }
 
-/** The interleavings of two independent sets of threads: any of one with any of the other. */
+/** Counts the interleavings of two independent sets of threads. */
 export function shuffled(left: Counts, right: Counts): Counts {
   const both: bigint[] = [];
   left.forEach((a, i) => {
@@ -180,7 +179,7 @@ export function total(counts: Counts): bigint {
   return counts.reduce((sum, count) => sum + count, 0n);
 }
 
-/** The ways to choose `k` of `n`; exact. */
+/** Returns the binomial coefficient. */
 export function choose(n: number, k: number): bigint {
   let ways = 1n;
   for (let at = 1; at <= Math.min(k, n - k); at += 1) {

@@ -22,7 +22,7 @@ export function connectedGroups(
   return [...groups.values()];
 }
 
-/** The lower root wins, so that a group is named by its first member. */
+/** Joins two groups under the lower root, so that a group's root is its first member. */
 function join(parents: number[], left: number, right: number): void {
   const a = rootOf(parents, left);
   const b = rootOf(parents, right);

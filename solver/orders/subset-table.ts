@@ -1,19 +1,18 @@
 /**
- * Questions about the orders of n things whose state depends only on which of them have happened.
- * Then a table over the 2^n subsets answers what would else need all n! orders.
- *
- * A subset is a bit mask; bit i stands for thing i. A table is one byte per subset, 1 for yes.
+ * A table over the 2^n subsets of n things, such as operations. When a state depends only on which things have
+ * happened, the table answers questions about all n! orders. A subset is a bit mask in which bit i stands for
+ * thing i; its byte in the table is 1 for yes.
  */
 export type SubsetTable = Uint8Array;
 
-/** The most things a table is made for: past it, one byte a subset is no longer a small table. */
+/** The largest n of a table, which then takes a megabyte. */
 export const thingsMax = 20;
 
-/** What is kept while subsets are visited one after the other. Each thing is in or out. */
+/** Maintains the state of the current subset while `tabulate` adds and removes things. */
 export type Tracker = {
   readonly add: (thing: number) => void;
   readonly remove: (thing: number) => void;
-  /** Whether the state of the things that are in is allowed. */
+  /** Returns whether the current subset is allowed. */
   readonly allowed: () => boolean;
 };
 
@@ -38,7 +37,7 @@ export function tabulate(things: number, tracker: Tracker): SubsetTable {
   return table;
 }
 
-/** The subsets that some order reaches through allowed subsets only. The empty order reaches one. */
+/** Returns the subsets that some order reaches with every prefix allowed, the empty one included. */
 export function reachable(things: number, allowed: SubsetTable): SubsetTable {
   refuseTooMany(things);
   const table = new Uint8Array(2 ** things);
@@ -56,8 +55,8 @@ export function reachable(things: number, allowed: SubsetTable): SubsetTable {
 }
 
 /**
- * The largest subset of `within` that has a 1. Of equally large ones, the one whose things, listed in
- * ascending order, come first: {0, 3} before {1, 2}. `undefined` when none has a 1.
+ * Returns the largest subset of `within` that has a 1, if any. Ties go to the lexicographically first: {0, 3}
+ * before {1, 2}.
  */
 export function largestSubset(within: number, table: SubsetTable): number | undefined {
   let best: number | undefined;
@@ -74,10 +73,7 @@ export function largestSubset(within: number, table: SubsetTable): number | unde
   }
 }
 
-/**
- * The smallest subset of `within` that is wanted; of equally small ones, the one whose things, listed
- * in ascending order, come first. `undefined` when none is.
- */
+/** Returns the smallest wanted subset of `within`, if any. Ties go to the lexicographically first. */
 export function smallestSubset(
   within: number,
   isWanted: (subset: number) => boolean,
@@ -96,16 +92,13 @@ export function smallestSubset(
   }
 }
 
-/** Of two subsets of one size: the lowest thing in which they differ is in the one that comes first. */
+/** Returns whether `subset` holds the lowest thing in which the two differ. */
 function comesFirst(subset: number, other: number): boolean {
   const differing = subset ^ other;
   return (subset & differing & -differing) !== 0;
 }
 
-/**
- * The first order of `goal`, compared thing by thing, in which every prefix is allowed; `undefined`
- * when there is none.
- */
+/** Returns the lexicographically first order of `goal` in which every prefix is allowed, if any. */
 export function firstOrder(goal: number, allowed: SubsetTable): readonly number[] | undefined {
   if (allowed[0] !== 1) return undefined;
   const dead = new Set<number>();
@@ -126,7 +119,7 @@ export function firstOrder(goal: number, allowed: SubsetTable): readonly number[
   return extend(0) ? order : undefined;
 }
 
-/** How many orders of `goal` pass through allowed subsets only; exact. */
+/** Counts the orders of `goal` in which every prefix is allowed. */
 export function countOrders(goal: number, allowed: SubsetTable): bigint {
   const things = countThings(goal);
   refuseTooMany(things);
@@ -137,7 +130,7 @@ export function countOrders(goal: number, allowed: SubsetTable): bigint {
   low[0] = allowed[0] === 1 ? 1 : 0;
   let subset = 0;
   for (let compact = 1; compact < size; compact += 1) {
-    // The next subset of the goal: what is not in it carries the one over.
+    // Step to the next subset of the goal: the carry passes through the bits outside it.
     subset = (subset - goal) & goal;
     if (allowed[subset] !== 1) continue;
     let lows = 0;
@@ -156,14 +149,13 @@ export function countOrders(goal: number, allowed: SubsetTable): bigint {
 
 const lowPart = 2 ** 32;
 
-/** n!, exact. */
 export function factorial(things: number): bigint {
   let product = 1n;
   for (let factor = 2n; factor <= BigInt(things); factor += 1n) product *= factor;
   return product;
 }
 
-/** The things of a subset, ascending. */
+/** Returns the members of a subset in ascending order. */
 export function thingsOf(subset: number): readonly number[] {
   const things: number[] = [];
   for (let rest = subset; rest !== 0; rest &= rest - 1) things.push(31 - Math.clz32(rest & -rest));

@@ -1,7 +1,7 @@
 import type { Place } from "../bosatsu/tree/source.ts";
 import type { External, Externals, Fn, Opaque, Value } from "../bosatsu/tree/value.ts";
 
-/** The package that this module is the host of. */
+/** The Bosatsu package whose externals this module implements. */
 export const ioPackage = "Yichus/IO";
 
 /** A cell of a program. Two cells are the same when they are the same object; names do not count. */
@@ -11,7 +11,7 @@ export type Cell = Opaque & {
   readonly initial: Value;
 };
 
-/** An `IO`: a description of what to do. Whoever runs one decides what happens in between. */
+/** An `IO` value. It only describes accesses; the engine that runs it decides what happens between them. */
 export type Action = Opaque & { readonly opaque: "IO" } & (
     | { readonly tag: "pure"; readonly value: Value }
     | { readonly tag: "bind"; readonly first: Action; readonly next: Fn }
@@ -21,7 +21,7 @@ export type Action = Opaque & { readonly opaque: "IO" } & (
     | { readonly tag: "await"; readonly cell: Cell; readonly ready: Fn }
   );
 
-/** The host's side of Yichus/IO. A write knows where it stands, so that a drift can be located. */
+/** The externals of Yichus/IO. A write records its place in the source, so that a drift can be located. */
 export const ioExternals: Externals = new Map([
   [
     ioPackage,
@@ -56,7 +56,7 @@ function plain(fn: Fn): External {
   return { tag: "plain", value: fn };
 }
 
-/** Says that the object is a whole action; a `Value` alone would lose its parts. */
+/** Type-checks an object literal as an `Action`, where only a `Value` is expected. */
 function action(made: Action): Action {
   return made;
 }
@@ -79,7 +79,7 @@ function isAction(value: Value): value is Action {
   return typeof value === "object" && "opaque" in value && value.opaque === "IO";
 }
 
-// The type checker has made sure of what these insist on: a fault here is ours.
+// Bosatsu's type checker guarantees these shapes, so a failure below is an internal error.
 
 function asCell(value: Value | undefined): Cell {
   if (value === undefined || !isCell(value)) throw new TypeError("a cell was expected");
@@ -91,7 +91,7 @@ export function asAction(value: Value | undefined): Action {
   return value;
 }
 
-function asFn(value: Value | undefined): Fn {
+export function asFn(value: Value | undefined): Fn {
   if (typeof value !== "function") throw new TypeError("a function was expected");
   return value;
 }

@@ -4,14 +4,14 @@ import { wholeDigits } from "@receipts/formats/whole-number.ts";
 import { type Shape, shapeOf, type ValueTypes } from "../bosatsu/evaluate/value-types.ts";
 import type { Type } from "../bosatsu/tree/type.ts";
 
-/** What a cell of a table says; `why` continues "row 7, column amount: ". */
+/** The value of a table's cell, or a reason that continues "row 7, column amount: ". */
 export type ReadCell =
   | { readonly ok: true; readonly json: ExactJson | undefined }
   | { readonly ok: false; readonly why: string };
 
 /**
- * Reads a cell as the JSON of a value of the type would be. An empty cell is a field that is left out, unless it is
- * a text. What is neither number, text nor choice stands in its cell as JSON.
+ * Converts a table's cell to the JSON of a value of the type. An empty cell is an omitted field, unless the
+ * type is String or Option. A compound value is written as JSON in its cell.
  */
 export function readCell(cell: string, type: Type, types: ValueTypes): ReadCell {
   const shape = shapeOf(type, types);
@@ -70,7 +70,7 @@ function readBool(text: string): ReadCell {
     : is(truth);
 }
 
-/** The name of a constructor without fields stands alone, in any letter case; all else is JSON. */
+/** Reads a bare constructor name in any letter case, or else JSON. */
 function readJson(text: string, shape: Shape): ReadCell {
   if (shape.tag === "data") {
     const names = shape.constructors.map(({ name }) => name);

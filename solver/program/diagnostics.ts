@@ -6,26 +6,25 @@ import { positionAt, type Region, type Source } from "../bosatsu/tree/source.ts"
 import type { Fault } from "./fault.ts";
 import { faultText } from "./fault-text.ts";
 
-/** What an engine found wrong with sources and with the question put to them: a batch, a scenario. */
+/** The errors that an engine found in the sources and in the question: a batch or a scenario. */
 export type Found = {
   readonly problems: readonly Problem[];
   readonly texts: ReadonlyMap<string, string>;
 } & ({ readonly ok: true } | { readonly ok: false; readonly fault: Fault | undefined });
 
-/** What is wrong, as plain data. */
+/** An error or a lint as plain data. */
 export type Diagnostic = {
   readonly code: string;
   readonly severity: "error" | "lint";
-  /** In sentences. */
   readonly message: string;
   readonly hint: string | undefined;
-  /** None where it is about all the sources. */
+  /** `undefined` when it concerns the sources as a whole. */
   readonly place: TextPlace | undefined;
 };
 
 type TextPlace = {
   readonly path: string;
-  /** These count from 1. */
+  /** Lines and columns count from 1. */
   readonly line: number;
   readonly column: number;
   /** Offsets into the text. Columns and offsets count UTF-16 code units, as JavaScript strings do. */
@@ -33,7 +32,7 @@ type TextPlace = {
   readonly end: number;
 };
 
-/** Problems of the compiler, then a fault of program or question. */
+/** Returns the compiler's problems, followed by the fault if there is one. */
 export function diagnosticsOf(found: Found, asked: Source): readonly Diagnostic[] {
   const problems = compilerDiagnostics(found);
   if (found.ok || found.fault === undefined) return problems;
@@ -74,7 +73,7 @@ function textPlace({ path, region }: Place, texts: ReadonlyMap<string, string>):
 
 type Place = { readonly path: string; readonly region: Region };
 
-/** The same for people, as the command line prints it; empty when nothing is wrong. */
+/** Renders problems and fault as the command line prints them; empty when there are none. */
 export function problemsText(found: Found, questionPath: string): string {
   const { problems, texts } = found;
   const rendered = problems.map((problem) => render(problem, texts.get(problem.path) ?? ""));

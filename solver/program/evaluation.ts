@@ -7,14 +7,14 @@ import { ioExternals } from "./actions.ts";
 import { sourcesFault } from "./fault.ts";
 
 /**
- * Makes packages ready to run, each call within `limits`. Throws a `FaultError` when they want a host
- * that there is not.
+ * Makes packages ready to run, each call within `limits`. Throws a `FaultError` when they declare an external
+ * that is missing or has another type.
  */
 export function evaluationOf(
   packages: readonly CheckedPackage[],
   limits: MeterOptions = {},
 ): Evaluation {
-  // A trace is for who runs a program by hand; here it would only be noise.
+  // Discard traces: an engine runs the same code many times.
   const externals = new Map([...libraryExternals(() => {}), ...ioExternals]);
   const missing = missingExternals(packages, externals);
   if (missing.length > 0) throw sourcesFault(`There is no host here for ${missing.join(", ")}.`);

@@ -2,19 +2,18 @@ import type { CheckedPackage } from "../bosatsu/tree/checked.ts";
 import type { Place } from "../bosatsu/tree/source.ts";
 import { type Type, unapply } from "../bosatsu/tree/type.ts";
 
-/** A value that a package shows to others. */
+/** A value that a package exports. */
 export type Exported = {
   readonly package: CheckedPackage;
-  /** As exported. */
   readonly name: string;
-  /** Unique in its package: what the evaluator knows it by. */
+  /** The evaluator's name for it, unique in its package. */
   readonly global: string;
   readonly type: Type;
-  /** Of its definition. */
+  /** Where it is defined. */
   readonly place: Place;
 };
 
-/** All exported values, by package and in the order of the export lines. */
+/** Returns all exported values, by package and in the order of the export lines. */
 export function exportedValues(packages: readonly CheckedPackage[]): readonly Exported[] {
   return packages.flatMap((checked) =>
     checked.resolved.exports.flatMap((item) => {
@@ -27,14 +26,14 @@ export function exportedValues(packages: readonly CheckedPackage[]): readonly Ex
   );
 }
 
-/** Where a top-level value is defined. */
+/** Returns where a top-level value is defined. */
 export function placeOf(checked: CheckedPackage, global: string): Place {
   const { path, headerRegion, values } = checked.resolved;
   const definition = values.find(({ name }) => name === global);
   return { path, region: definition?.region ?? headerRegion };
 }
 
-/** The arguments of `packageName::name[...]`, or `undefined` for any other type. */
+/** Returns the arguments of `packageName::name[...]`, or `undefined` for any other type. */
 export function argumentsOf(
   type: Type,
   packageName: string,
@@ -47,7 +46,7 @@ export function argumentsOf(
   return args;
 }
 
-/** Whether the type says all there is: it hides nothing and leaves nothing open. */
+/** Returns whether the type is free of variables and quantifiers. */
 export function isClosed(type: Type): boolean {
   switch (type.tag) {
     case "constant":

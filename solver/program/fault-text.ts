@@ -2,7 +2,7 @@ import { snippet } from "../bosatsu/report/snippet.ts";
 import { positionAt } from "../bosatsu/tree/source.ts";
 import type { Fault } from "./fault.ts";
 
-/** A fault for people, with its place. `questionPath` is the file of the batch or scenario. */
+/** Renders a fault with its place. `questionPath` is the file of the batch or scenario. */
 export function faultText(
   { at, message, hint }: Fault,
   questionPath: string,

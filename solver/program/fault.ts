@@ -1,11 +1,8 @@
 import type { Place } from "../bosatsu/tree/source.ts";
 
-/** Why nothing can be decided at all: a fault of the sources, or of the question put to them. */
+/** An error that prevents any verdict. It lies in the sources or in the question: a batch or a scenario. */
 export type Fault = {
-  /**
-   * A place in a source, a place in the question (a batch, a scenario), or neither when it is about all
-   * the sources.
-   */
+  /** Where it lies; "sources" stands for the sources as a whole. */
   readonly at:
     | { readonly tag: "source"; readonly place: Place }
     | { readonly tag: "question"; readonly pointer: string }
@@ -17,7 +14,7 @@ export type Fault = {
   readonly hint: string | undefined;
 };
 
-/** Thrown where it is found, and turned into a result on the page of each engine. */
+/** Carries a fault to the engine's entry point, which returns it as a result. */
 export class FaultError extends Error {
   readonly fault: Fault;
   constructor(fault: Fault) {

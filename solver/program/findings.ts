@@ -1,17 +1,14 @@
 import type { Source } from "../bosatsu/tree/source.ts";
 import type { Diagnostic, Found } from "./diagnostics.ts";
 
-/** What is wrong, twice: as data, and in one text for people. */
+/** Errors and lints, both as data and as text. */
 export type Findings = {
   readonly diagnostics: readonly Diagnostic[];
   /** As the command line prints it; empty when nothing is wrong. */
   readonly problems: string;
 };
 
-/**
- * Puts what was found into words. The words are a tenth of the program, and most questions have nothing
- * wrong with them: they are loaded when there is something to say.
- */
+/** Renders errors and lints. Loads the messages only when needed, since they are a tenth of the program. */
 export async function findingsOf(found: Found, question: Source): Promise<Findings> {
   if (found.ok && found.problems.length === 0) return { diagnostics: [], problems: "" };
   const { diagnosticsOf, problemsText } = await import("./diagnostics.ts");
@@ -21,12 +18,12 @@ export async function findingsOf(found: Found, question: Source): Promise<Findin
   };
 }
 
-/** What is found when a program takes more steps or room than it may. */
+/** Returns the finding for a program that exceeds a limit on steps or memory. */
 export function tooLarge({ message }: Error): Findings {
-  return oneFinding("TooLarge", `The program needs more than there is: ${message}.`);
+  return oneFinding("TooLarge", `The program exceeds a limit: ${message}.`);
 }
 
-/** A single error that has no place. */
+/** Returns a single error without a place. */
 export function oneFinding(code: string, message: string): Findings {
   const problem = { code, severity: "error", message, hint: undefined, place: undefined } as const;
   return { diagnostics: [problem], problems: `${message}\n` };

@@ -1,8 +1,8 @@
 import type { Evaluation } from "../bosatsu/evaluate/evaluate.ts";
 import type { CheckedPackage } from "../bosatsu/tree/checked.ts";
 import { asFunction, type Type } from "../bosatsu/tree/type.ts";
-import type { Fn, Value } from "../bosatsu/tree/value.ts";
-import { ioPackage } from "./actions.ts";
+import type { Fn } from "../bosatsu/tree/value.ts";
+import { asFn, ioPackage } from "./actions.ts";
 import { argumentsOf, type Exported, exportedValues, isClosed } from "./exported.ts";
 import { sourceFault } from "./fault.ts";
 
@@ -13,7 +13,7 @@ export type Handler = {
   readonly run: Fn;
 };
 
-/** The exported handlers by name. */
+/** Returns the exported handlers by name. */
 export function findHandlers(
   packages: readonly CheckedPackage[],
   evaluation: Evaluation,
@@ -36,16 +36,11 @@ export function findHandlers(
   return handlers;
 }
 
-/** The input of a function `input -> IO[result]`; what has an open type cannot read JSON. */
+/** Returns the input type of `input -> IO[result]` if it is closed, as reading it from JSON requires. */
 function handlerInput(type: Type): Type | undefined {
   const parts = asFunction(type);
   const [input] = parts?.params ?? [];
   if (parts === undefined || input === undefined || parts.params.length !== 1) return undefined;
   const isProgram = argumentsOf(parts.result, ioPackage, "IO") !== undefined;
   return isProgram && isClosed(input) ? input : undefined;
-}
-
-function asFn(value: Value): Fn {
-  if (typeof value !== "function") throw new TypeError("a handler is not a function");
-  return value;
 }

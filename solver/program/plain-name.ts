@@ -1,4 +1,4 @@
-/** `Plan name`, `plan_name` and `planName` are one name: that of a column, and of the field that it is for. */
+/** Normalizes a name to match columns with fields: `Plan name`, `plan_name` and `planName` become equal. */
 export function plainName(name: string): string {
   return name.toLowerCase().replaceAll(/[\s_-]/g, "");
 }

@@ -6,8 +6,8 @@ import type { Value } from "../bosatsu/tree/value.ts";
 export type Shown = string | boolean | null | Shown[] | { [key: string]: Shown };
 
 /**
- * A value as a result shows it: in the forms of `valueJson`, with every number as text, since only
- * integers have one text everywhere. Fields stand in the order of their type.
+ * Converts a value to the JSON that results show: the forms of `valueJson`, but with every number as a string,
+ * since canonical JSON has only integers. Fields keep the order of their type.
  */
 export function shownJson(value: Value, type: Type, types: ValueTypes): Shown {
   const shape = shapeOf(type, types);
@@ -36,7 +36,7 @@ export function shownJson(value: Value, type: Type, types: ValueTypes): Shown {
   }
 }
 
-/** In an Option of an Option, an array of none or one. */
+/** Returns null or the value; for an Option of an Option, an array of zero or one items. */
 function shownOption(value: Value, item: Type, types: ValueTypes): Shown {
   const data = dataOf(value);
   const isNested = shapeOf(item, types).tag === "Option";
@@ -81,10 +81,7 @@ function shownData(
   return isStruct ? fields : asObject([[variant.name, fields]]);
 }
 
-/**
- * A plain object, as long as a plain object keeps it: where a key looks like an array index, or is one
- * that objects have anyway, the entries are listed as pairs.
- */
+/** Returns an object, or a list of pairs if an object would reorder or lose a key: digits, or `__proto__`. */
 function asObject(entries: readonly [string, Shown][]): Shown {
   if (entries.some(([key]) => key === "__proto__" || /^\d+$/.test(key))) return [...entries];
   return Object.fromEntries(entries);

@@ -1,10 +1,7 @@
 import type { Int } from "../bosatsu/evaluate/int.ts";
 import type { Data, Fn, Value } from "../bosatsu/tree/value.ts";
 
-/**
- * Reads values whose shape the type checker has made sure of. What does not fit is a fault of ours
- * and throws.
- */
+/** Accessors for values whose shape Bosatsu's type checker guarantees. A mismatch is an internal error. */
 
 export function dataIn(value: Value | undefined): Data {
   if (value === undefined || !isData(value)) throw new TypeError("data was expected");

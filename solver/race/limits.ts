@@ -1,13 +1,13 @@
-// They stand apart, so that the table of commands names them and loads no engine.
+// These limits have their own file so that the command table can show them without loading the engine.
 
-/** Orders that are run at each level, at most, unless it is said otherwise. */
+/** The default bound on the orders that are run at each level. */
 export const runsMaxDefault = 2000;
 
-/** How long the code of a call may do something else than speak with the database. */
+/** How long a call may run without sending a statement. */
 export const idleMsMax = 10_000;
 
-/** How long a statement may take; one that waits for a lock takes no time. */
+/** How long a statement may take, not counting waits for locks. */
 export const statementMsMax = 60_000;
 
-/** How often a transaction of a file begins anew. */
+/** The most retries that a transaction in a file may ask for. */
 export const retriesMax = 100;

@@ -1,7 +1,7 @@
-/** What keeps a race from being run, in a sentence for whoever asked for it. */
+/** An error that prevents a race from running. Its message is written for the user. */
 export class RaceProblem extends Error {
   override readonly name = "RaceProblem";
-  /** Of the file that the race is from. */
+  /** The line in the race's file. */
   declare readonly line?: number;
 
   constructor(message: string, line?: number) {

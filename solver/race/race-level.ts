@@ -8,24 +8,24 @@ import { isFromServer } from "./run/session.ts";
 import type { Call } from "./run/side.ts";
 import type { World } from "./run/world.ts";
 
-/** What a race is judged by, in the places of its rules: those that are broken. */
+/** Returns the indexes of the rules that an order breaks. */
 export type Judge = (ran: RanOrder) => Promise<readonly number[]>;
 
 export type LevelOptions = {
   readonly level: RaceLevel["level"];
   readonly judge: Judge;
-  /** Notes here which values vary. */
+  /** Collects the values that vary between runs. */
   readonly varying: Varying;
-  /** Runs every order in place of one for many. */
+  /** Turns the reduction off, so that every order is run. */
   readonly isEach?: boolean;
   readonly runsMax: number;
   /** How many connections all calls may have at a time. */
   readonly connectionsMax?: number;
-  /** Hears what those wait for who wait for ever. */
+  /** Called with the reasons when calls wait for ever. */
   readonly onStuck?: (why: readonly string[]) => void;
-  /** Is done before every order. */
+  /** Called before every order. */
   readonly before?: (() => unknown) | undefined;
-  /** Hears of every order that is run. */
+  /** Called after every order. */
   readonly onRun?: (runs: number) => void;
 };
 
@@ -40,12 +40,7 @@ export async function raceLevel(
   let runs = 0;
   const run: Run = async (choose, known) => {
     await before?.();
-    const ran = await runOrder(world, calls, {
-      level,
-      choose,
-      known,
-      connectionsMax,
-    });
+    const ran = await runOrder(world, calls, { level, choose, known, connectionsMax });
     runs += 1;
     onRun?.(runs);
     const { able, turns } = ran;
@@ -55,17 +50,19 @@ export async function raceLevel(
     const broken = ran.stuck.length > 0 ? [] : [...(await judge(ran))];
     return { able, turns, end: { broken, ends } };
   };
-  const same = (before: TakenTurn, now: TakenTurn) => {
+  const difference = (before: TakenTurn, now: TakenTurn) => {
     const why = compareTurns(before, now, varying, world.schema.tables);
-    return why === undefined ? undefined : `${calls[before.who]?.name} is not determined: ${why}`;
+    return why === undefined
+      ? undefined
+      : `${calls[before.who]?.name} is not deterministic: ${why}`;
   };
-  if (isEach) return exploreEach(run, runsMax, same);
+  if (isEach) return exploreEach(run, runsMax, difference);
   try {
     return await exploreClasses(run, {
       level,
       areIdsRead: world.schema.areIdsRead,
       runsMax,
-      same,
+      difference,
     });
   } catch (error) {
     if (error instanceof PoolWasFull) return raceLevel(world, calls, { ...options, isEach: true });
@@ -73,7 +70,7 @@ export async function raceLevel(
   }
 }
 
-/** Who gets a connection depends on who asked first, which no lock tells: then each order is run. */
+/** Turns the reduction off: a full pool serves calls in the order of their requests, which no lock shows. */
 class PoolWasFull extends Error {}
 
 function endOf(ended: RanOrder["ended"][number]): RaceEnd["ends"][number] {

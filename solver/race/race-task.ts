@@ -1,6 +1,5 @@
 import { createHash } from "node:crypto";
 import { decodeRace, encodeRace, type Race, type RaceLevel } from "@receipts/formats/race.ts";
-import { isBroken } from "@receipts/formats/race-walk.ts";
 import { decodeText } from "./file/decode.ts";
 import { parseRaceFile } from "./file/parse-file.ts";
 import type { RaceFile } from "./file/race-file.ts";
@@ -8,6 +7,7 @@ import { RaceProblem } from "./problem.ts";
 import { raceFile } from "./race-transactions.ts";
 import { differencesFrom } from "./report/compare.ts";
 import { raceText } from "./report/text.ts";
+import { holdsAt } from "./result/outcomes.ts";
 import { useServer } from "./server/use-server.ts";
 
 export type Level = RaceLevel["level"];
@@ -20,7 +20,7 @@ export type RaceOptions = {
   readonly format: "text" | "json";
 };
 
-/** All that racing a file does to the world besides its server. */
+/** The files and output streams that the command uses. */
 export type RaceWorld = {
   /** `why` continues "cannot be read: ". */
   readonly read: (
@@ -28,17 +28,17 @@ export type RaceWorld = {
   ) =>
     | { readonly ok: true; readonly octets: Uint8Array }
     | { readonly ok: false; readonly why: string };
-  /** Writes a whole file, and says why where it can't; the answer is then false. */
+  /** Writes a file. On failure, reports the reason and returns false. */
   readonly write: (path: string, text: string) => boolean;
   readonly out: (text: string) => void;
   readonly error: (text: string) => void;
-  /** Hears how far it is; undefined where nobody looks on. */
+  /** Reports progress; `undefined` when none is shown. */
   readonly progress: ((level: Level, runs: number) => void) | undefined;
   /** Characters in a line of the text. */
   readonly width: number;
 };
 
-/** Decides every order of the transactions of a file, and gives the exit status. */
+/** Decides every order of a file's transactions, and returns the exit status. */
 export async function raceTask(
   path: string,
   options: RaceOptions,
@@ -53,7 +53,7 @@ export async function raceTask(
   const json = encodeRace(raced);
   if (options.result !== undefined && !world.write(options.result, json)) return 2;
   world.out(options.format === "json" ? json : raceText(raced, world.width));
-  if ("faults" in asked || asked.earlier === undefined) return raced.levels.every(isGood) ? 0 : 1;
+  if ("faults" in asked || asked.earlier === undefined) return raced.levels.every(holdsAt) ? 0 : 1;
   const differences = differencesFrom(asked.earlier, raced);
   for (const each of differences) world.error(`${options.expect}: ${each}.\n`);
   return differences.length === 0 ? 0 : 1;
@@ -64,7 +64,7 @@ type Faults = { readonly faults: readonly string[] };
 type Inputs = {
   readonly file: RaceFile;
   readonly sha256: string;
-  /** The result whose counts have to come out again. */
+  /** The result given to `--expect`, whose counts must match. */
   readonly earlier: Race | undefined;
 };
 
@@ -98,10 +98,6 @@ async function race(
   }
 }
 
-function isGood({ undecided, outcomes }: RaceLevel): boolean {
-  return undecided === null && !outcomes.some(isBroken);
-}
-
 type ReadText =
   | { readonly ok: true; readonly text: string; readonly sha256: string }
   | { readonly ok: false; readonly fault: string };
@@ -123,6 +119,6 @@ function readRace(
   try {
     return { ok: true, race: decodeRace(source.text) };
   } catch {
-    return { ok: false, fault: `${path}: it is no result of yichus race.` };
+    return { ok: false, fault: `${path}: it is not a result of yichus race.` };
   }
 }

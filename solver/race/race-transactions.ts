@@ -15,11 +15,11 @@ export type FileOptions = {
   readonly levels: readonly RaceLevel["level"][];
   readonly runsMax: number;
   readonly isEach?: boolean;
-  /** Hears of every order that is run. */
+  /** Called after every order. */
   readonly onRun?: ((level: RaceLevel["level"], runs: number) => void) | undefined;
 };
 
-/** Races the transactions of a file in a database of their own, and tells all that was found. */
+/** Races a file's transactions in a temporary database, and returns the result. */
 export function raceFile(host: string, file: RaceFile, options: FileOptions): Promise<Race> {
   return inDatabase(host, (place) => raceIn(place, file, options));
 }
@@ -66,8 +66,8 @@ async function setUp(place: Place, { setup, transactions }: RaceFile): Promise<W
   }
 }
 
-/** A rule is broken by false alone: as in a CHECK, what is unknown breaks nothing. */
-function judgeOf({ boss }: World, { transactions, rules }: RaceFile): Judge {
+/** Returns a judge for the file's rules. As in a CHECK, false breaks a rule and null does not. */
+function judgeOf({ observer }: World, { transactions, rules }: RaceFile): Judge {
   return async ({ ended }) => {
     const read = new Map(
       transactions.map(({ name }, at) => {
@@ -81,7 +81,7 @@ function judgeOf({ boss }: World, { transactions, rules }: RaceFile): Judge {
         const known = of === undefined ? undefined : read.get(of);
         return known === undefined && !isTight ? undefined : (known?.[column] ?? null);
       });
-      const { rows } = await boss
+      const { rows } = await observer
         .query<unknown[]>({ text: filled, rowMode: "array" })
         .catch((error) => {
           throw isFromServer(error) ? new RaceProblem(error.message, line) : error;

@@ -33,7 +33,7 @@ function race(
 }
 
 /** `22 broken: ok, ok; 2: ok, ok` */
-function told({ outcomes, undecided }: RaceLevel): string {
+function summary({ outcomes, undecided }: RaceLevel): string {
   const ends = outcomes.map((outcome) => {
     return `${outcome.orders}${isBroken(outcome) ? " broken" : ""}: ${outcome.ends.join(", ")}`;
   });
@@ -74,20 +74,20 @@ test.for(Object.entries(cases))(
   "%s, and the same bytes as from running each",
   async ([name, ends]) => {
     const found = await race(demo(name));
-    expect(found.levels.map(told)).toEqual(ends);
+    expect(found.levels.map(summary)).toEqual(ends);
     expect(encodeRace(found)).toBe(encodeRace(await race(demo(name), { isEach: true })));
   },
 );
 
 test("an outbox that is read by id: one order in seventy", async () => {
   const { levels } = await race(demo("outbox"), { levels: ["read committed", "repeatable read"] });
-  expect(levels.map(told)).toEqual([
+  expect(levels.map(summary)).toEqual([
     "6 broken: ok, ok, ok; 414: ok, ok, ok",
     "8 broken: ok, ok, ok; 412: ok, ok, ok",
   ]);
 });
 
-/** What is easily taken for independent, and is not. */
+/** Turns that look independent and are not. */
 const knots: Readonly<Record<string, string>> = {
   "a commit lets another go on, which touches what a third one reads": `
 -- setup
@@ -106,7 +106,7 @@ begin; update a set n = n * 2; commit;
 begin; select n from b; commit;
 -- rule: never two
 select /*clara.n*/0 <> 2;`,
-  "one who is let go on waits for the next": `
+  "an unblocked transaction waits again": `
 -- setup
 create table a (id int primary key, n int not null);
 insert into a values (1, 0), (2, 0);
@@ -183,7 +183,7 @@ test.for(Object.entries(knots))("%s: the same bytes as from running each", async
 const alone: Pick<FileOptions, "levels"> = { levels: ["read committed"] };
 const other = "\n-- transaction b\nselect 1;";
 
-/** Files that can't be raced, and what is said of them. */
+/** Files that can't be raced, with the line and message of the error. */
 const faults: readonly (readonly [string, number | undefined, string])[] = [
   [
     `-- setup\ncreate table t (n int);\nselect m from t;\n-- transaction a\nselect 1;${other}`,
@@ -215,7 +215,7 @@ test.for(faults)("%j can't be raced", async ([text, line, message]) => {
 });
 
 // No table tells these two apart: the server gives each its id when it first asks for one.
-test("who takes the id of a transaction first is kept in order", async () => {
+test("turns that take transaction ids are not swapped", async () => {
   const taking = (table: string) => `begin; select pg_current_xact_id() is not null as begun;
 insert into ${table} values (pg_current_xact_id()); commit;`;
   const text = `-- setup
@@ -229,11 +229,11 @@ ${taking("b")}
 select coalesce((select a.id < b.id from a, b), true);`;
   for (const isEach of [false, true]) {
     const { levels } = await race(text, { levels: ["read committed"], isEach });
-    expect(levels.map(told)).toEqual(["10 broken: ok, ok; 10: ok, ok"]);
+    expect(levels.map(summary)).toEqual(["10 broken: ok, ok; 10: ok, ok"]);
   }
 });
 
-test("what is not determined has no counts, and says which statement; a bound as well", async () => {
+test("nondeterminism and the bound give a reason instead of counts", async () => {
   const undecided = async (text: string, runsMax = 2000) =>
     (await race(text, { ...alone, runsMax })).levels.map(({ orders, undecided: why }) => [
       orders,
@@ -246,7 +246,7 @@ test("what is not determined has no counts, and says which statement; a bound as
   ).toEqual([
     [
       null,
-      "a is not determined: it was answered otherwise the next time: select from generate_series(1, (txid_current() % 1000)::int)",
+      "a is not deterministic: it got a different answer the next time: select from generate_series(1, (txid_current() % 1000)::int)",
     ],
   ]);
   expect(await undecided(demo("transfer"), 3)).toEqual([
@@ -254,7 +254,7 @@ test("what is not determined has no counts, and says which statement; a bound as
   ]);
 });
 
-test("a time varies, and is all that does", async () => {
+test("only the times are marked as varying", async () => {
   const found = await race(
     `-- setup
     create table t (n int, at timestamptz default clock_timestamp());
@@ -264,7 +264,7 @@ test("a time varies, and is all that does", async () => {
     select clock_timestamp() as now, 5 as five;`,
     alone,
   );
-  expect(found.levels.map(told)).toEqual(["2: ok, ok"]);
+  expect(found.levels.map(summary)).toEqual(["2: ok, ok"]);
   expect(found.contents).toEqual([[], [["1", { varies: true }]]]);
   const rows = found.answers
     .flat()
@@ -273,10 +273,10 @@ test("a time varies, and is all that does", async () => {
   expect(rows).toContainEqual([[{ varies: true }, "5"]]);
 });
 
-test("without a rule: what no one-after-the-other order gives", async () => {
+test("without a rule, an order has to be serializable", async () => {
   const { rules, levels } = await race(demo("doctors").replace(/-- rule[\s\S]*/, ""));
   expect(rules).toEqual([{ name: "it ends as if one had gone after the other", sql: null }]);
-  expect(levels.map(told)).toEqual(cases.doctors);
+  expect(levels.map(summary)).toEqual(cases.doctors);
 });
 
 const versions = findInstallations().slice(1);

@@ -6,7 +6,7 @@ import { type RanOrder, runOrder } from "./run/run-order.ts";
 import type { Call } from "./run/side.ts";
 import type { Tables, World } from "./run/world.ts";
 
-/** The rule of a race that has none of its own. */
+/** The name of the default rule, serializability. */
 export const serialRule = "it ends as if one had gone after the other";
 
 /** An order that is over, with the tables that it left. */
@@ -19,10 +19,9 @@ export type SerialOptions = {
 };
 
 /**
- * Judges by what the calls themselves do when one goes after the other: every end has to be one of these,
- * in the tables and in what everybody was told. Those that were refused have done nothing, so they are
- * left out of the orders that an end is held against. Numbers of a sequence belong to no transaction, and
- * are not compared.
+ * Returns a judge of serializability: an order's tables and answers must match those of some serial order. The
+ * serial orders leave out calls that failed. Numbers from sequences are not compared, since sequences are not
+ * transactional.
  */
 export function serialJudge(world: World, calls: readonly Call[], options: SerialOptions): Judge {
   const { schema } = world;
@@ -43,7 +42,7 @@ export function serialJudge(world: World, calls: readonly Call[], options: Seria
     const all: Left[] = [];
     for (const order of permutations(places)) all.push(await take(order));
     const [first] = all;
-    // Once more, to see which values vary.
+    // Repeat the first order to see which values vary.
     const again = first === undefined ? undefined : await take(places);
     for (const [at, turn] of (first?.ran.turns ?? []).entries()) {
       const other = again?.ran.turns[at];
@@ -67,12 +66,12 @@ function withNumbers(varying: Varying, numbered: ReadonlySet<string>): Varying {
   return { ...varying, columns: new Set([...varying.columns, ...numbered]) };
 }
 
-/** What can be seen of an order afterwards: the tables, and what each call was told at last. */
+/** Returns the observable outcome of an order: the tables, and the answers of each call's last transaction. */
 function endText({ ran, tables }: Left, places: readonly number[], reading: Reading): string {
   const told = new Map<number, RaceAnswer[]>();
   const texts = new Map<number, string>();
   for (const { who, statement, answers } of ran.turns) {
-    // What an earlier attempt was told is forgotten.
+    // Discard the answers of an earlier attempt.
     if (statement.begin !== undefined) told.set(who, []);
     texts.set(who, statement.text);
     for (const [whose, answer] of answers) {

@@ -10,7 +10,7 @@ import { sourceFault } from "../../program/fault.ts";
 import { type Shown, shownJson } from "../../program/shown-json.ts";
 import { formsOf } from "./form.ts";
 
-/** A cell of the program with every value that it was seen to hold, each known by a number. */
+/** A cell of the program, which numbers the values that it has held. */
 export type SharedCell = {
   readonly cell: Cell;
   readonly name: string;
@@ -22,7 +22,7 @@ export type SharedCell = {
   readonly shown: (number: number) => Shown;
 };
 
-/** The cells that are top-level values of the packages, exported or not, in the order defined. */
+/** Returns the cells that are top-level values, exported or not, in the order of their definitions. */
 export function findCells(
   packages: readonly CheckedPackage[],
   evaluation: Evaluation,
@@ -59,7 +59,7 @@ function sharedCell(cell: Cell, exported: Exported, types: ValueTypes): SharedCe
   const [holds] = argumentsOf(exported.type, ioPackage, "Cell") ?? [];
   if (holds === undefined) throw new TypeError(`${exported.name} has no type of a cell`);
   const numbers = new Map<string, number>();
-  // To write a value as JSON costs more than many a step.
+  // Encoding a value as JSON costs more than most steps, so look it up by its structure first.
   const formOf = formsOf();
   const byForm: (number | undefined)[] = [];
   const values: Value[] = [];

@@ -3,16 +3,17 @@ import type { Data, Value } from "../../bosatsu/tree/value.ts";
 import { pairTable } from "../../orders/pair-table.ts";
 
 /**
- * Gives values of one type numbers by how they are built: equal numbers mean equal values. `undefined` for
- * a value that holds what can be built in several ways, such as a dictionary, or what is no data.
+ * Returns a function that numbers values of one type by their structure: equal numbers mean equal values. It
+ * returns `undefined` for a value that contains a function or has several representations, as a dictionary
+ * has.
  */
 export function formsOf(): (value: Value) => number | undefined {
-  /** What was seen of a value up to a part of it, and that part. The type tells what comes next. */
+  /** Numbers a prefix of a value's parts by the shorter prefix and the last part. */
   const extended = pairTable();
   const simple = new Map<Value, number>();
   const open: Value[] = [];
 
-  /** Constructors have even numbers, and all else that has no parts odd ones. */
+  /** Returns an even number for a constructor and an odd one for a primitive value. */
   function partOf(value: Value): number | undefined {
     if (isData(value)) return value[0] * 2;
     if (typeof value === "object" || typeof value === "function" || Object.is(value, -0)) {
@@ -39,7 +40,7 @@ export function formsOf(): (value: Value) => number | undefined {
   };
 }
 
-/** The first field is to be looked at first. */
+/** Pushes the fields so that the first is popped first. */
 function openFields(data: Data, open: Value[]): void {
   for (let at = data.length - 1; at > 0; at -= 1) {
     const field = data[at];

@@ -3,8 +3,8 @@ import type { GlobalRef } from "../../bosatsu/tree/core.ts";
 import { expressionsIn } from "../../bosatsu/tree/expr-children.ts";
 
 /**
- * The top-level values that the code of a value mentions, itself and through what it mentions. A
- * program can get hold of a cell in no other way, so a cell that is not among them stays as it is.
+ * Returns a test for whether the code of `start` mentions a top-level value, directly or indirectly. A program
+ * cannot touch a cell that it does not mention.
  */
 export function mentionedBy(
   start: GlobalRef,
@@ -29,7 +29,7 @@ export function mentionedBy(
   return (value) => found.has(keyOf(value));
 }
 
-/** No package name holds a space. */
+/** Joins with a space, which no package name contains. */
 function keyOf({ package: packageName, name }: GlobalRef): string {
   return `${packageName} ${name}`;
 }

@@ -15,11 +15,11 @@ import { mentionedBy } from "./mentions.ts";
 import { findProperties, type Property } from "./properties.ts";
 import { type Unfolding, unfold } from "./unfold.ts";
 
-/** A scenario put to a program: everything that exploring takes. */
+/** A program and a scenario, ready to be explored. */
 export type Model = {
   readonly operations: readonly Operation[];
   readonly cells: readonly SharedCell[];
-  /** What each cell starts with, as its number. */
+  /** By cell: the number of its initial value. */
   readonly initial: Int32Array;
   readonly properties: readonly Property[];
   readonly unfolding: Unfolding;
@@ -177,7 +177,7 @@ function propertiesOf(
   return all.filter(({ name }) => wanted === undefined || wanted.includes(name));
 }
 
-/** What a result shows of the cells that have these numbers. */
+/** Returns each cell's name and value, as a result shows them. */
 export function heldValues(
   cells: readonly SharedCell[],
   numbers: Int32Array,

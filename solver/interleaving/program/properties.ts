@@ -7,10 +7,10 @@ import { argumentsOf, exportedValues } from "../../program/exported.ts";
 import { sourceFault, sourcesFault } from "../../program/fault.ts";
 import { dataIn, fieldIn, listOf, textIn } from "../../program/values.ts";
 
-/** The package whose type a property has. */
+/** The package that defines the type `Property`. */
 const propertyPackage = "Yichus/Interleaving";
 
-/** What has to be true, or to become true, of the shared cells. */
+/** A condition on the shared cells that must hold always, or at some time. */
 export type Property = {
   readonly name: string;
   readonly expect: "always" | "sometimes";
@@ -21,7 +21,7 @@ export type Property = {
   readonly place: Place;
 };
 
-// By the place of the constructor in library/yichus-interleaving.bosatsu.
+// In the order of the constructors in library/yichus-interleaving.bosatsu.
 const constructors = [
   { expect: "always", moment: "every step" },
   { expect: "always", moment: "end" },
@@ -29,7 +29,7 @@ const constructors = [
   { expect: "sometimes", moment: "end" },
 ] as const;
 
-/** The properties in the exported lists of them, in the order of the packages and exports. */
+/** Returns the properties of all exported lists, in the order of packages and exports. */
 export function findProperties(
   packages: readonly CheckedPackage[],
   evaluation: Evaluation,

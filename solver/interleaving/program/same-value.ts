@@ -2,13 +2,12 @@ import { isClosure } from "../../bosatsu/evaluate/code.ts";
 import { inOrder, isEntries } from "../../bosatsu/evaluate/dict-entries.ts";
 import type { Value } from "../../bosatsu/tree/value.ts";
 
-/** How many parts of a value are compared; beyond, it is the same only as itself. */
+/** A value with more parts than this is compared by identity. */
 const partsMax = 1000;
 
 /**
- * Gives values texts: equal texts mean that no program can tell the values apart. A function is known
- * by its code and by what it captured, which is all that it can depend on. Other values may be the
- * same and have different texts.
+ * Returns a function that gives each value a key. No program can distinguish values with equal keys, but equal
+ * values may get different keys. A function's key consists of its code and the values that it captured.
  */
 export function sameValues(): (value: Value) => string {
   const numbers = new Map<Value | object, number>();
@@ -31,7 +30,7 @@ type Description = {
   readonly open: object[];
 };
 
-/** False when there is too much of it. */
+/** Appends the parts of a value. Returns false when they exceed `partsMax`. */
 function describe(value: Value, into: Description): boolean {
   const { numberOf, parts, open } = into;
   if (parts.length >= partsMax) return false;

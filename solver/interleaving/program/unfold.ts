@@ -9,18 +9,18 @@ import type { Property } from "./properties.ts";
 import { sameValues } from "./same-value.ts";
 
 /**
- * Programs as numbered positions. A program is a value, and what it does next depends on what it has
- * read so far and on nothing else; so two that go on in the same way stand at one position.
+ * Runs programs one atomic step at a time. A position is the number of a continuation, so two programs with
+ * the same steps left stand at one position.
  */
 export type Unfolding = {
-  /** The position before the first step of a program. `place` is where a fault in it points. */
+  /** Returns the position before a program's first step. Faults in the program are reported at `place`. */
   readonly start: (program: Value, place: Place) => number;
   /**
-   * Takes the one atomic step at a position: changes `cells`, tells `touch` what it reads and writes,
-   * and gives the position after; `blocked` when it has to wait for another program.
+   * Takes the atomic step at a position: changes `cells`, reports each access to `touch`, and returns the next
+   * position, or `blocked` when the program has to wait.
    */
   readonly step: (position: number, cells: Int32Array, touch: Touch) => number;
-  /** Reads with a program that only reads. */
+  /** Evaluates a property, which may only read. */
   readonly ask: (question: Question, cells: Int32Array, touch: Touch) => Value;
 };
 
@@ -29,10 +29,9 @@ export type Touch = (cell: number, how: "read" | "write", value: number) => void
 /** The position of every program that has come to its end. */
 export const ended = 0;
 
-/** A program that is run in one piece and answers. */
 type Question = Pick<Property, "holds" | "name" | "place">;
 
-/** What is left to do after an action: functions that take its result, and ends of transactions. */
+/** The continuation of an action: a stack of functions that take its result, and of pending commits. */
 type Rest = { readonly next: Fn | "commit"; readonly below: Rest } | undefined;
 
 /** Where a program stands: before an access, at the end of a transaction, or at its own end. */
@@ -66,14 +65,14 @@ export function unfold(cells: readonly SharedCell[], evaluation: Evaluation): Un
   };
 }
 
-/** What has been unfolded so far. Grows while steps are taken. */
+/** The positions found so far. It grows as steps are taken. */
 type Unfolded = {
   readonly cells: readonly SharedCell[];
   readonly numbers: ReadonlyMap<SharedCell["cell"], number>;
   readonly call: (fn: Fn, argument: Value) => Value;
-  /** By position: what is done there. The end has nothing to do. */
+  /** By position: the next access; `undefined` for `ended`. */
   readonly stops: (Stop | undefined)[];
-  /** Positions by what is done there and what is left to do. */
+  /** Positions by their `keyOf`. */
   readonly positions: Map<string, number>;
   readonly same: (value: Value) => string;
 };
@@ -88,7 +87,7 @@ function cellAt({ cells }: Unfolded, number: number): SharedCell {
   return cell;
 }
 
-/** Runs what touches no cell, up to what does. */
+/** Runs pure code up to the next access, commit or end. */
 function settle({ call }: Unfolded, action: Action, below: Rest): Settled {
   let current = action;
   let rest = below;
@@ -115,7 +114,7 @@ function resume(all: Unfolded, value: Value, rest: Rest): Settled {
   return settle(all, { opaque: "IO", tag: "pure", value }, rest);
 }
 
-/** The position at which a program stands between two steps. */
+/** Returns the position of a program between two steps, and adds it if it is new. */
 function positionAt(all: Unfolded, settled: Settled, place: Place): number {
   if (settled.tag === "end") return ended;
   if (settled.tag === "commit") throw new Error("a transaction ends that nobody began");
@@ -129,9 +128,8 @@ function positionAt(all: Unfolded, settled: Settled, place: Place): number {
 }
 
 /**
- * Equal for programs that go on in the same way, whatever they have read before: the same access, and
- * after it functions that are the same. What is read and no longer needed tells no two apart. Other
- * programs may go on in the same way too and are told apart, which costs states and is no mistake.
+ * Returns a key made of the next access and the continuation, so a value that was read and is no longer needed
+ * does not count. Equivalent programs may get different keys, which costs states but is sound.
  */
 function keyOf(all: Unfolded, { action, rest }: Access): string | undefined {
   const parts = partsOf(all, action);
@@ -162,7 +160,7 @@ function partsOf(all: Unfolded, action: Action): string[] | undefined {
   return parts;
 }
 
-/** Takes one atomic step, which a transaction makes as long as itself. `undefined` when it has to wait. */
+/** Runs one access or one whole transaction. Returns `undefined` when it has to wait. */
 function stepped(
   all: Unfolded,
   { settled, place }: Stop,
@@ -186,7 +184,7 @@ function stepped(
   return current;
 }
 
-/** Throws a `FaultError` when the program does other than read. */
+/** Evaluates a property. Throws a `FaultError` when it writes or waits. */
 function answered(
   all: Unfolded,
   { holds, name, place }: Question,
@@ -222,7 +220,7 @@ type Surroundings = {
   readonly place: Place;
 };
 
-/** Reads or writes, and runs on up to the next access. `undefined` when it has to wait. */
+/** Reads or writes, then runs up to the next access. Returns `undefined` when it has to wait. */
 function accessed(
   all: Unfolded,
   { action, rest }: Access,

@@ -11,7 +11,7 @@ import { type Simulation, simulate } from "../simulate.ts";
 
 export type InterleavingFiles = Pick<Interleaving, "sources" | "scenario">;
 
-/** What was explored and judged, as the file shows it. */
+/** Returns the result of an exploration. */
 export function exploredResult(
   model: Model,
   exploration: Exploration,
@@ -47,7 +47,7 @@ export function exploredResult(
   };
 }
 
-/** What was found before anything was explored. */
+/** Returns the result of a check that `precheck` stopped. */
 export function doubtedResult(
   model: Model,
   doubts: readonly Doubt[],
@@ -57,16 +57,10 @@ export function doubtedResult(
     ...header(model, files, undefined),
     properties: model.properties.map((property) => {
       const doubt = doubts.find((each) => each.property === property);
-      return {
-        name: property.name,
-        expect: property.expect,
-        moment: property.moment,
+      return unexplored(property, {
         verdict: doubt?.verdict ?? "inconclusive",
         reason: doubt?.reason ?? "not explored, because of another property",
-        cells: [],
-        interleavings: null,
-        schedule: null,
-      };
+      });
     }),
     explored: null,
     schedule: [],
@@ -74,7 +68,7 @@ export function doubtedResult(
   };
 }
 
-/** One schedule, judged by itself: what it shows is not said of any other. */
+/** Returns the result of a replay, whose verdicts apply to that schedule only. */
 export function replayedResult(
   model: Model,
   simulation: Simulation,
@@ -86,15 +80,7 @@ export function replayedResult(
       const truths = simulation.holds[at] ?? [];
       const judged =
         property.moment === "end" ? truths.slice(simulation.ended ? -1 : truths.length) : truths;
-      return {
-        name: property.name,
-        expect: property.expect,
-        moment: property.moment,
-        ...replayedVerdict(property.expect, judged),
-        cells: [],
-        interleavings: null,
-        schedule: null,
-      };
+      return unexplored(property, replayedVerdict(property.expect, judged));
     }),
     explored: null,
     schedule: [...simulation.steps],
@@ -102,10 +88,16 @@ export function replayedResult(
   };
 }
 
-function replayedVerdict(
-  expect: "always" | "sometimes",
-  truths: readonly boolean[],
-): Pick<InterleavingProperty, "verdict" | "reason"> {
+type Verdict = Pick<InterleavingProperty, "verdict" | "reason">;
+
+function unexplored(
+  { name, expect, moment }: Judgement["property"],
+  verdict: Verdict,
+): InterleavingProperty {
+  return { name, expect, moment, ...verdict, cells: [], interleavings: null, schedule: null };
+}
+
+function replayedVerdict(expect: "always" | "sometimes", truths: readonly boolean[]): Verdict {
   const only = "on this schedule alone";
   if (truths.length === 0) return { verdict: "inconclusive", reason: "the schedule stops earlier" };
   if (expect === "always") {

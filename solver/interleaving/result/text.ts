@@ -7,7 +7,7 @@ import type {
   InterleavingStep,
 } from "@receipts/formats/interleaving.ts";
 
-/** The result for people: what holds, how much was looked at, and what breaks, told step by step. */
+/** Renders a result as text: the verdicts, the size of the search, and each violation step by step. */
 export function interleavingText(interleaving: Interleaving): string {
   const { schedules, schedule, explored } = interleaving;
   const told =
@@ -88,7 +88,6 @@ function scheduleText(
   return [heading, `  ${" ".repeat(width)}  ${stateText(initial)}`, ...lines].join("\n");
 }
 
-/** One step in words. */
 function stepSentence({ operation, reads, writes, preempts, waiting }: InterleavingStep): string {
   const did = [
     ...reads.map(({ cell, value }) => `reads ${cell}: ${valueText(value)}`),
@@ -106,7 +105,7 @@ function stateText(state: readonly HeldValue[]): string {
   return state.map(({ cell, value }) => `${cell} = ${valueText(value)}`).join("; ");
 }
 
-/** Numbers are texts in results; here they are numbers again. */
+/** Renders a value, without the quotes that results put around integers. */
 function valueText(value: Json): string {
   return JSON.stringify(value).replaceAll(/"(-?\d+)"/g, "$1");
 }

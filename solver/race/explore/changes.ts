@@ -1,10 +1,6 @@
-/** Rows in any texts. */
 export type Rows<Value = string | null> = readonly (readonly Value[])[];
 
-/**
- * What a turn did to a table: rows that are gone and rows that are new. Others may have changed the same
- * table before; that is in both contents, and so in neither list.
- */
+/** Returns the rows that a turn removed from a table and those that it added. */
 export function changesOf<Value>(
   before: Rows<Value> = [],
   after: Rows<Value> = [],
@@ -12,7 +8,7 @@ export function changesOf<Value>(
   return { removed: without(before, after), added: without(after, before) };
 }
 
-/** The rows that are in one list more often than in the other. */
+/** Returns `rows` minus `others`, as multisets. */
 export function without<Value>(rows: Rows<Value>, others: Rows<Value>): Rows<Value> {
   const left = new Map<string, number>();
   for (const row of others) {

@@ -2,12 +2,12 @@ import type { RaceEnd } from "@receipts/formats/race.ts";
 import type { Part } from "../run/footprint.ts";
 import type { TakenTurn } from "../run/run-order.ts";
 import { transactionIds } from "../run/transaction-ids.ts";
-import { type Asked, isDependent } from "./dependence.ts";
-import type { Explored, Graph, Run } from "./graph.ts";
+import { isDependent, type Strictness } from "./dependence.ts";
+import type { Difference, Explored, Graph, Run } from "./graph.ts";
 
 /**
- * A turn, known by who takes it and by the turns before it that it depends on: whatever else happened
- * before, it does the same.
+ * A turn, identified by its side and by the earlier turns that it depends on. It behaves the same in every
+ * order with these causes.
  */
 type Event = {
   readonly id: number;
@@ -17,33 +17,32 @@ type Event = {
   readonly parts: readonly Part[];
 };
 
-export type ClassOptions = Asked & {
+export type ClassOptions = Strictness & {
   readonly runsMax: number;
-  /** Says why a turn that was taken before is not what it was. */
-  readonly same: (before: TakenTurn, now: TakenTurn) => string | undefined;
+  readonly difference: Difference;
 };
 
-/** What stops an exploration. */
+/** Stops an exploration without a verdict. */
 class Undecided extends Error {}
 
-/** A turn shows that more has to be kept in order than was asked for. */
-class AskedOtherwise extends Error {
-  readonly asked: Asked;
+/** Restarts the exploration with a stricter dependence between turns. */
+class Restart extends Error {
+  readonly strictness: Strictness;
 
-  constructor(asked: Asked) {
+  constructor(strictness: Strictness) {
     super("the exploration begins anew");
-    this.asked = asked;
+    this.strictness = strictness;
   }
 }
 
-/** Throws where a transaction names a level of its own, or a statement reads ids of transactions. */
-function refuseOther(asked: Asked, turns: readonly TakenTurn[]): void {
-  // What holds at the strictest level is sure at any.
-  const level = turns.some(namesLevel) ? "serializable" : asked.level;
+/** Throws `Restart` when a turn sets an isolation level or reads transaction ids unexpectedly. */
+function restartIfStricter(strictness: Strictness, turns: readonly TakenTurn[]): void {
+  // Turns that are independent at the strictest level are independent at every level.
+  const level = turns.some(namesLevel) ? "serializable" : strictness.level;
   const areIdsRead =
-    asked.areIdsRead || turns.some(({ statement }) => transactionIds.test(statement.text));
-  if (level !== asked.level || areIdsRead !== asked.areIdsRead) {
-    throw new AskedOtherwise({ level, areIdsRead });
+    strictness.areIdsRead || turns.some(({ statement }) => transactionIds.test(statement.text));
+  if (level !== strictness.level || areIdsRead !== strictness.areIdsRead) {
+    throw new Restart({ level, areIdsRead });
   }
 }
 
@@ -51,13 +50,13 @@ function namesLevel({ statement: { begin = "", text } }: TakenTurn): boolean {
   return /isolation/i.test(`${begin} ${text}`);
 }
 
-/** Finds every order by running one of each that differ only by swaps of turns that do not matter. */
+/** Finds every order by running one of each class of orders that differ only by swaps of independent turns. */
 export async function exploreClasses(
   run: Run,
-  { level, areIdsRead, runsMax, same }: ClassOptions,
+  { level, areIdsRead, runsMax, difference }: ClassOptions,
 ): Promise<Explored> {
   const events: Event[] = [];
-  /** By the events so far and who goes next. */
+  /** The next event, by the `keyOf` the events so far and the side that goes next. */
   const taken = new Map<string, number>();
   const ends = new Map<string, RaceEnd>();
   let first: readonly boolean[] = [];
@@ -67,12 +66,12 @@ export async function exploreClasses(
     if (event === undefined) throw new Error(`no event ${id}`);
     return event;
   };
-  const asked = { level, areIdsRead };
+  const strictness = { level, areIdsRead };
   const areDependent = remembered((one, other) =>
-    isDependent(eventAt(one).parts, eventAt(other).parts, asked),
+    isDependent(eventAt(one).parts, eventAt(other).parts, strictness),
   );
   const causesOf = (before: readonly number[], parts: readonly Part[]) =>
-    inOrder(before.filter((id) => isDependent(eventAt(id).parts, parts, asked)));
+    inOrder(before.filter((id) => isDependent(eventAt(id).parts, parts, strictness)));
 
   const eventOf = (before: readonly number[], turn: TakenTurn): Event => {
     const known = taken.get(keyOf(before, turn.who));
@@ -92,18 +91,18 @@ export async function exploreClasses(
     runs += 1;
     const turns = known.map((id) => eventAt(id).turn);
     const ran = await run((at, able) => path[at] ?? able[0] ?? -1, turns);
-    refuseOther(asked, ran.turns);
+    restartIfStricter(strictness, ran.turns);
     first = ran.able;
     const before: number[] = [];
     for (const turn of ran.turns) {
       const event = eventOf(before, turn);
-      const why = event.turn === turn ? undefined : same(event.turn, turn);
+      const why = event.turn === turn ? undefined : difference(event.turn, turn);
       if (why !== undefined) throw new Undecided(why);
       before.push(event.id);
     }
     ends.set(keyOf(before), ran.end);
   };
-  /** The known event that a side would take, where what it depends on is just what has happened. */
+  /** Returns the side's next event without running it, if a known event has exactly these causes. */
   const foresee = (before: readonly number[], side: number): number | undefined => {
     const isNext = ({ id, who, causes }: Event) =>
       who === side && areSame(inOrder(before.filter((it) => areDependent(it, id))), causes);
@@ -129,20 +128,20 @@ export async function exploreClasses(
   const graph = () => graphOf({ taken, ends, eventAt, sides: first.length });
   try {
     await learn([], []);
-    // Once more, to see which values vary.
+    // Repeat the first order to see which values vary.
     await learn([], []);
     await visit([], []);
     return { graph: graph(), undecided: undefined, runs };
   } catch (error) {
-    if (error instanceof AskedOtherwise) {
-      return exploreClasses(run, { ...error.asked, runsMax, same });
+    if (error instanceof Restart) {
+      return exploreClasses(run, { ...error.strictness, runsMax, difference });
     }
     if (!(error instanceof Undecided)) throw error;
     return { graph: graph(), undecided: error.message, runs };
   }
 }
 
-/** Keeps the answers: known turns are compared again after each new one. */
+/** Memoizes a relation between events, since the same pairs are compared many times. */
 function remembered(
   ask: (one: number, other: number) => boolean,
 ): (one: number, other: number) => boolean {
@@ -159,7 +158,7 @@ function inOrder(ids: readonly number[]): readonly number[] {
   return ids.toSorted((one, other) => one - other);
 }
 
-/** Names what has happened, in whatever order, and who goes next. */
+/** Returns a key for a set of events and, optionally, the side that goes next. */
 function keyOf(before: readonly number[], who?: number): string {
   return `${inOrder(before).join()} ${who ?? ""}`;
 }
@@ -168,7 +167,7 @@ function areSame(one: readonly number[], other: readonly number[]): boolean {
   return one.length === other.length && one.every((id, at) => id === other[at]);
 }
 
-/** Who can go: a turn says so of everybody who did something in it. */
+/** Returns the sides that can take a turn after these events. */
 function ableAfter(first: readonly boolean[], events: readonly Event[]): readonly number[] {
   const able = [...first];
   for (const { parts, turn } of events) {
@@ -184,7 +183,7 @@ type Known = {
   readonly sides: number;
 };
 
-/** All that is known to come to an end. */
+/** Returns the graph of the known orders that reach an end. */
 function graphOf({ taken, ends, eventAt, sides }: Known): Graph {
   const made = new Map<string, Graph>();
   const from = (before: readonly number[]): Graph => {

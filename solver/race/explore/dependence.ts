@@ -1,28 +1,29 @@
 import type { RaceLevel } from "@receipts/formats/race.ts";
 import type { Part } from "../run/footprint.ts";
 
-/** What a race asks of the order of its turns. */
-export type Asked = {
+/** The facts about a race that decide which turns depend on each other. */
+export type Strictness = {
   readonly level: RaceLevel["level"];
-  /** Whether its code reads ids of transactions or snapshots, which tell who began to write before whom. */
+  /** Whether its code reads transaction ids or snapshots, which reveal the order of first writes. */
   readonly areIdsRead: boolean;
 };
 
-/**
- * Says whether two neighbouring turns may give something else when they are swapped: true when in doubt.
- * That they are not is what allows to run one order for many.
- */
-export function isDependent(one: readonly Part[], other: readonly Part[], asked: Asked): boolean {
+/** Returns whether swapping two adjacent turns may change the outcome; true when in doubt. */
+export function isDependent(
+  one: readonly Part[],
+  other: readonly Part[],
+  strictness: Strictness,
+): boolean {
   return one.some((part) =>
-    other.some((against) => part.side === against.side || clash(part, against, asked)),
+    other.some((against) => part.side === against.side || clash(part, against, strictness)),
   );
 }
 
-function clash(one: Part, other: Part, { level, areIdsRead }: Asked): boolean {
+function clash(one: Part, other: Part, { level, areIdsRead }: Strictness): boolean {
   if ([one, other].some((part) => part.isAlone || (areIdsRead && part.movesId))) return true;
   const isEnd = one.what === "end" || other.what === "end";
   if (level === "serializable") return isEnd || one.writes.size > 0 || other.writes.size > 0;
-  // Nothing is put off until the end, so both only let go of locks and show what they wrote.
+  // Without deferred checks, two ends only release locks and publish their writes.
   if (one.what === "end" && other.what === "end") return false;
   if (meet(one.excludes, other.reads) || meet(other.excludes, one.reads)) return true;
   if (!isEnd) return meet(one.writes, other.writes);

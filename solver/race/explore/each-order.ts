@@ -1,20 +1,17 @@
 import type { RaceEnd } from "@receipts/formats/race.ts";
 import type { TakenTurn } from "../run/run-order.ts";
-import type { Explored, Graph, Run } from "./graph.ts";
+import type { Difference, Explored, Graph, Run } from "./graph.ts";
 
 type Growing = {
   readonly turns: Map<number, { readonly turn: TakenTurn; readonly next: Growing }>;
   end: RaceEnd | undefined;
 };
 
-/**
- * Runs every order: slow and simple. What is found by running one of many orders has to be the same to
- * the byte. `same` says why a turn that was taken before is not what it was.
- */
+/** Runs every order. This is the slow, simple oracle whose result `exploreClasses` must match byte for byte. */
 export async function exploreEach(
   run: Run,
   runsMax: number,
-  same: (before: TakenTurn, now: TakenTurn) => string | undefined,
+  difference: Difference,
 ): Promise<Explored> {
   const root: Growing = { turns: new Map(), end: undefined };
   let plan: readonly number[] = [];
@@ -24,7 +21,7 @@ export async function exploreEach(
       choices.push(able);
       return plan[at] ?? able[0] ?? -1;
     }, []);
-    const why = grow(root, turns, end, same);
+    const why = grow(root, turns, end, difference);
     if (why !== undefined) return { graph: graphOf(root), undecided: why, runs };
     const taken = turns.map(({ who }) => who);
     const at = choices.findLastIndex((able, turn) => able.at(-1) !== taken[turn]);
@@ -40,13 +37,13 @@ function grow(
   root: Growing,
   turns: readonly TakenTurn[],
   end: RaceEnd,
-  same: (before: TakenTurn, now: TakenTurn) => string | undefined,
+  difference: Difference,
 ): string | undefined {
   let node = root;
   for (const turn of turns) {
     const known = node.turns.get(turn.who) ?? { turn, next: { turns: new Map(), end: undefined } };
     node.turns.set(turn.who, known);
-    const why = known.turn === turn ? undefined : same(known.turn, turn);
+    const why = known.turn === turn ? undefined : difference(known.turn, turn);
     if (why !== undefined) return why;
     node = known.next;
   }

@@ -3,7 +3,7 @@ import type { Table } from "../run/schema.ts";
 import type { Answered, SessionAnswer } from "../run/session.ts";
 import { changesOf, type Rows } from "./changes.ts";
 
-/** Values that are others in every run, such as times: by their column, or by their place in a statement. */
+/** Values that differ between runs, such as times, by table column or by place in a statement. */
 export type Varying = {
   readonly columns: Set<string>;
   readonly places: Set<string>;
@@ -13,7 +13,7 @@ export const columnKey = (table: number, number: number): string => `${table} ${
 export const placeKey = (text: string, what: "column" | "parameter", at: number): string =>
   `${what} ${at} ${text}`;
 
-/** Writes a parameter as a result has it: code may send whole numbers of any size. */
+/** Returns a parameter's text for the result. The parameter may contain bigints. */
 export function parameterText(value: unknown): string | null {
   if (value === null || value === undefined) return null;
   return typeof value === "string" ? value : JSON.stringify(value, exactly);
@@ -24,8 +24,8 @@ function exactly(_: string, value: unknown): unknown {
 }
 
 /**
- * Compares a turn with the same one of an earlier run, and notes which values vary. Gives the reason where
- * more than values differ: then nothing that was found says anything about the next time.
+ * Compares a turn with its earlier run, and records which values vary. Returns a reason when more than values
+ * differ: the code is then not deterministic.
  */
 export function compareTurns(
   before: TakenTurn,
@@ -47,7 +47,7 @@ export function compareTurns(
     return who === whose && other !== undefined && areAlike(text, [answer, other], varying);
   });
   if (before.answers.length !== now.answers.length || answers.includes(false)) {
-    return `it was answered otherwise the next time: ${text}`;
+    return `it got a different answer the next time: ${text}`;
   }
   const [one, other] = [before.seen?.committed, now.seen?.committed];
   if (one === undefined || other === undefined) return undefined;
@@ -88,7 +88,7 @@ function noteColumn(text: string, { columns }: Answered, at: number, varying: Va
   else varying.columns.add(columnKey(column.table, column.number));
 }
 
-/** False where there are more rows than the other time. */
+/** Records the columns that vary. Returns false when the numbers of rows differ. */
 function compareRows(
   { oid, numbers }: Table,
   [one = [], other = []]: readonly Rows[],

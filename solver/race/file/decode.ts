@@ -13,7 +13,7 @@ export function decodeText(octets: Uint8Array): Decoded {
   }
 }
 
-/** SQL begins with a letter or a sign of ASCII, which is one of two bytes in UTF-16. */
+/** Detects the encoding by its byte order mark, or by the zero byte of a first ASCII character in UTF-16. */
 function encodingOf([first, second]: Uint8Array): string {
   if (first === 0xff && second === 0xfe) return "utf-16le";
   if (first === 0xfe && second === 0xff) return "utf-16be";

@@ -22,20 +22,20 @@ const identifier = /^[\p{L}_][\p{L}\p{N}_$-]*$/u;
 /** Reads a race from SQL whose parts are marked by comments. */
 export function parseRaceFile(source: string): ParsedFile {
   const problems: FileProblem[] = [];
-  const say = (line: number, message: string) => {
+  const report = (line: number, message: string) => {
     problems.push({ line, message });
   };
-  const parts = partsOf(withPlainSpaces(source.replace(/\r\n?/g, "\n")), say);
+  const parts = partsOf(withPlainSpaces(source.replace(/\r\n?/g, "\n")), report);
   const of = (kind: Kind) => parts.filter((part) => part.kind === kind);
-  const transactions = of("transaction").flatMap((part) => transactionOf(part, say) ?? []);
-  const rules = of("rule").flatMap((part) => ruleOf(part, transactions, say) ?? []);
+  const transactions = of("transaction").flatMap((part) => transactionOf(part, report) ?? []);
+  const rules = of("rule").flatMap((part) => ruleOf(part, transactions, report) ?? []);
   const [race] = of("race");
   const [setup, second] = of("setup");
-  if (second !== undefined) say(second.line, `there is a setup already, on line ${setup?.line}`);
-  for (const names of [transactions, rules]) refuseTwice(names, say);
+  if (second !== undefined) report(second.line, `there is a setup already, on line ${setup?.line}`);
+  for (const names of [transactions, rules]) refuseTwice(names, report);
   if (problems.length === 0 && transactions.length < 2) {
     const few = transactions.length === 0 ? "no transaction" : "one transaction only";
-    say(
+    report(
       parts.at(-1)?.line ?? 1,
       `there is ${few}; a race needs two, each after ${forms.transaction}`,
     );
@@ -54,33 +54,34 @@ export function parseRaceFile(source: string): ParsedFile {
   };
 }
 
-type Say = (line: number, message: string) => void;
+type Report = (line: number, message: string) => void;
 
-function partsOf(source: string, say: Say): readonly Part[] {
+function partsOf(source: string, report: Report): readonly Part[] {
   const parts: Part[] = [];
   for (const [at, text] of source.split("\n").entries()) {
     const line = at + 1;
-    const part = markOn(text, line, say);
+    const part = markOn(text, line, report);
     const open = parts.at(-1);
     if (part !== undefined) parts.push(part);
-    else if (/^\s*\\\w/.test(text)) say(line, "psql's own commands can't be run here; write SQL");
+    else if (/^\s*\\\w/.test(text))
+      report(line, "psql's own commands can't be run here; write SQL");
     else if (open !== undefined && open.kind !== "race") open.text += `${text}\n`;
     else if (!/^\s*(--.*)?$/.test(text)) {
-      say(line, `expected ${forms.setup} or ${forms.transaction} before the first statement`);
+      report(line, `expected ${forms.setup} or ${forms.transaction} before the first statement`);
       return parts;
     }
   }
   return parts;
 }
 
-/** The part that begins on a line. A comment that only looks like a mark is a problem, and no part. */
-function markOn(text: string, line: number, say: Say): Part | undefined {
+/** Returns the part that begins on this line, if any. Reports a comment that looks like a mistyped mark. */
+function markOn(text: string, line: number, report: Report): Part | undefined {
   const [, word = "", colon, rest = ""] = /^\s*--+\s*(\p{L}+)\s*(:?)\s*(.*?)\s*$/u.exec(text) ?? [];
   const kind = word.toLowerCase();
   const told = rest.replace(/\s+/g, " ");
   const part = (known: Kind): Part => ({ kind: known, rest: told, line, text: "" });
   const refuse = (known: Kind): undefined => {
-    say(line, `expected ${forms[known]}; word it otherwise if it is a plain comment`);
+    report(line, `expected ${forms[known]}; word it otherwise if it is a plain comment`);
   };
   switch (kind) {
     case "setup":
@@ -97,7 +98,7 @@ function markOn(text: string, line: number, say: Say): Part | undefined {
   }
 }
 
-/** Whether a word has one or two letters more, fewer or in another place. */
+/** Returns whether a word looks like a misspelling of `right`. */
 function isNearly(word: string, right: string): boolean {
   if (Math.abs(word.length - right.length) > 2 || word === right) return false;
   const rest = [...right];
@@ -108,20 +109,20 @@ function isNearly(word: string, right: string): boolean {
   return rest.length <= 1 && word[0] === right[0];
 }
 
-function transactionOf({ rest, line, text }: Part, say: Say): FileTransaction | undefined {
+function transactionOf({ rest, line, text }: Part, report: Report): FileTransaction | undefined {
   const [, name = "", retries = "0"] =
     /^(\S*?)(?:(?:\s*,\s*|\s+)retr(?:y|ies)\s+(\d+))?$/i.exec(rest) ?? [];
   if (!identifier.test(name) || Number(retries) > retriesMax) {
-    say(line, `expected ${forms.transaction}; a name is one word`);
+    report(line, `expected ${forms.transaction}; a name is one word`);
     return undefined;
   }
   const statements = statementsOf(text, line + 1);
-  if (statements.length === 0) say(line, `the transaction ${name} has no statement`);
+  if (statements.length === 0) report(line, `the transaction ${name} has no statement`);
   for (const statement of statements) {
     const named = marksOf(statement.text).find(({ of, isTight }) => of !== undefined && isTight);
     if (named === undefined) continue;
     const own = `/*${named.column}*/`;
-    say(statement.line, `a transaction knows only what it read itself, written ${own}`);
+    report(statement.line, `a transaction knows only what it read itself, written ${own}`);
   }
   return { name, retries: Number(retries), statements, line };
 }
@@ -129,27 +130,27 @@ function transactionOf({ rest, line, text }: Part, say: Say): FileTransaction | 
 function ruleOf(
   { rest, line, text }: Part,
   transactions: readonly FileTransaction[],
-  say: Say,
+  report: Report,
 ): RaceFile["rules"][number] | undefined {
   const [statement, second] = statementsOf(text, line + 1);
   if (statement === undefined || second !== undefined) {
-    say(second?.line ?? line, "expected one query that gives true where the rule holds");
+    report(second?.line ?? line, "expected one query that gives true where the rule holds");
     return undefined;
   }
   for (const { of, column, isTight } of marksOf(statement.text)) {
     if (!isTight || transactions.some(({ name }) => name === of)) continue;
     const known = transactions.map(({ name }) => `/*${name}.${column}*/`).join(" or ");
-    say(statement.line, `in a rule, say who read ${column}: ${known}`);
+    report(statement.line, `in a rule, say who read ${column}: ${known}`);
   }
   return { ...statement, name: rest };
 }
 
 function refuseTwice(
   named: readonly { readonly name: string; readonly line: number }[],
-  say: Say,
+  report: Report,
 ): void {
   for (const [at, { name, line }] of named.entries()) {
     const earlier = named.slice(0, at).find((one) => one.name === name);
-    if (earlier !== undefined) say(line, `there is a ${name} already, on line ${earlier.line}`);
+    if (earlier !== undefined) report(line, `there is a ${name} already, on line ${earlier.line}`);
   }
 }

@@ -1,5 +1,5 @@
 import { RaceProblem } from "../problem.ts";
-import { isFromServer } from "../run/session.ts";
+import { asText, isFromServer } from "../run/session.ts";
 import { Abandoned, type Call, type Connection } from "../run/side.ts";
 import { fillMarks } from "./marks.ts";
 import type { FileStatement, FileTransaction } from "./race-file.ts";
@@ -7,12 +7,12 @@ import type { FileStatement, FileTransaction } from "./race-file.ts";
 /** What a transaction has read: the first row of each answer, by column. */
 export type Read = Readonly<Record<string, string | null>>;
 
-/** After these a transaction is worth another attempt. */
-const passing = ["40001", "40P01"];
+/** The SQLSTATEs that allow a retry: serialization failure and deadlock. */
+const retryable = ["40001", "40P01"];
 
 /**
- * Sends the statements of a transaction one after the other, and what was read before in the place of its
- * marks. It ends at the first that is refused, as psql does with ON_ERROR_STOP, after a rollback.
+ * Returns a call that sends a transaction's statements, with its marks filled in. At the first error it rolls
+ * back and stops, as psql does with ON_ERROR_STOP, unless it may retry.
  */
 export function callOf({ name, retries, statements }: FileTransaction): Call {
   return {
@@ -23,7 +23,7 @@ export function callOf({ name, retries, statements }: FileTransaction): Call {
         try {
           return await attemptOf(statements, connection);
         } catch (error) {
-          if (!isFromServer(error) || attempt >= retries || !passing.includes(error.code)) {
+          if (!isFromServer(error) || attempt >= retries || !retryable.includes(error.code)) {
             throw error;
           }
         }
@@ -40,7 +40,7 @@ async function attemptOf(
   try {
     for (const { text, line } of statements) {
       const result = await connection
-        .query({ text: filled(text, line, read), types: texts })
+        .query({ text: filled(text, line, read), types: asText })
         .catch((error: unknown) => refuseMistake(error, line));
       Object.assign(read, firstRow(result));
     }
@@ -52,14 +52,12 @@ async function attemptOf(
   }
 }
 
-/** A statement that can't be understood is a mistake in the file, and no answer. */
+/** Rethrows an error; one of class 42, such as a syntax error, as a mistake in the file. */
 function refuseMistake(error: unknown, line: number): never {
   if (isFromServer(error) && error.code.startsWith("42"))
     throw new RaceProblem(error.message, line);
   throw error;
 }
-
-const texts = { getTypeParser: () => (text: string) => text };
 
 function filled(text: string, line: number, read: Read): string {
   return fillMarks(text, ({ column, isTight }) => {
@@ -69,7 +67,7 @@ function filled(text: string, line: number, read: Read): string {
   });
 }
 
-/** Of an answer without rows, every column is null. */
+/** Returns the first row of a result, or nulls when it has no rows. */
 function firstRow(result: unknown): Read {
   const last: unknown = Array.isArray(result) ? result.at(-1) : result;
   if (typeof last !== "object" || last === null || !("fields" in last) || !("rows" in last))

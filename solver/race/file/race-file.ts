@@ -4,12 +4,12 @@ export type FileStatement = { readonly text: string; readonly line: number };
 export type FileTransaction = {
   readonly line: number;
   readonly name: string;
-  /** How often it begins anew after a serialization failure or a deadlock. */
+  /** How often it is retried after a serialization failure or a deadlock. */
   readonly retries: number;
   readonly statements: readonly FileStatement[];
 };
 
-/** A race as a file has it: SQL whose parts are marked by comments. */
+/** A parsed race file: SQL whose parts are marked by comments. */
 export type RaceFile = {
   readonly title: string;
   readonly setup: FileStatement;

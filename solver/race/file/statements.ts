@@ -1,19 +1,19 @@
 import type { FileStatement } from "./race-file.ts";
 
-/** What may hold a semicolon that ends nothing, and the semicolon itself. */
+/** Matches a semicolon, or a string, quoted name or comment, in which a semicolon ends nothing. */
 const piece =
   /'(?:[^']|'')*'|\b[eE]'(?:[^'\\]|''|\\.)*'|"(?:[^"]|"")*"|--[^\n]*|\/\*[\s\S]*?\*\/|(\$(?:[^\W\d]\w*)?\$)[\s\S]*?\1|;/g;
 
-/** Spaces of web pages and word processors, which SQL does not take for any. */
+/** Spaces from web pages and word processors, which SQL does not accept as white space. */
 const strangeSpace = /[\u00A0\u2007\u200B\u202F\uFEFF]/;
 const pieceOrSpace = new RegExp(`${piece.source}|${strangeSpace.source}`, "g");
 
-/** Puts plain spaces in their place, but for those in texts, names and comments. */
+/** Replaces unusual spaces with plain ones, except in strings, quoted names and comments. */
 export function withPlainSpaces(sql: string): string {
   return sql.replace(pieceOrSpace, (text) => (text.length === 1 && text !== ";" ? " " : text));
 }
 
-/** Splits SQL into its statements; `line` is that of its first one. Comments around them are left out. */
+/** Splits SQL that starts on `line` into statements, and removes line comments. */
 export function statementsOf(sql: string, line: number): readonly FileStatement[] {
   const found: FileStatement[] = [];
   let from = 0;

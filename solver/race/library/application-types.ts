@@ -3,8 +3,8 @@ import { join } from "node:path";
 import pg from "pg";
 
 /**
- * How the application reads values: it may have told its own `pg` to, such as to give a `bigint` as a
- * number, and that need not be the one of this program.
+ * Returns the type parsers of the application's `pg`, which may be another copy than ours and may be
+ * configured, for example to parse `bigint` as a number.
  */
 export function applicationTypes(): pg.CustomTypesConfig {
   try {
@@ -13,7 +13,7 @@ export function applicationTypes(): pg.CustomTypesConfig {
       return driver.types as pg.CustomTypesConfig;
     }
   } catch {
-    // It has none: some other driver is in use, or a query builder brings one.
+    // The application uses another driver, or its query builder brings one.
   }
   return pg.types;
 }

@@ -94,14 +94,14 @@ test("with a lock, it is not", async () => {
   expect(found.orders).toBe("8");
 });
 
-test("what the calls were told is a rule too", async () => {
+test("a rule can check what the calls returned", async () => {
   const rule: RaceOfCalls["rule"] = (_, { ana, ben }) => !(ana === "bought" && ben === "bought");
   expect(await messageOf({ schema, calls: buyers(), rule })).toContain(
     "22 of 24 orders of ana and ben go wrong at read committed",
   );
 });
 
-test("without a rule, an end has to be one of one after the other", async () => {
+test("without a rule, an order has to be serializable", async () => {
   expect(await messageOf({ schema, calls: buyers() })).toContain(
     '"it ends as if one had gone after the other" is broken',
   );
@@ -130,7 +130,7 @@ test("code that branches, and sends several statements at once", async () => {
   expect(found.orders).toBe(String(2 * (6 + 1 + 1)));
 });
 
-test("who asks the pool inside of a transaction waits for itself", async () => {
+test("a call that queries the pool inside its transaction waits for itself", async () => {
   const message = await messageOf({
     schema,
     calls: {
@@ -166,7 +166,7 @@ test("a pool that is too small is empty for ever", async () => {
   expect(await expectNoRace({ ...race, max: 3 })).toMatchObject({ orders: "4" });
 });
 
-test("what is not determined has no counts", async () => {
+test("a nondeterministic call has no counts", async () => {
   let calls = 0;
   const message = await messageOf({
     schema,
@@ -178,7 +178,7 @@ test("what is not determined has no counts", async () => {
       ben: (pool) => pool.query("select 1"),
     },
   });
-  expect(message).toContain("not decided: ana is not determined: it sent another statement");
+  expect(message).toContain("not decided: ana is not deterministic: it sent another statement");
 });
 
 test("the application's own retries are turns too", async () => {

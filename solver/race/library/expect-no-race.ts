@@ -11,8 +11,8 @@ const width = 110;
 let server: Promise<Server> | undefined;
 
 /**
- * Runs some calls in every order of their statements, on a PostgreSQL of its own, and throws where one
- * breaks the rule: with the counts, and the clearest such order with all that the database answered.
+ * Runs the calls in every order of their statements on a private PostgreSQL. Throws when an order breaks the
+ * rule; the message has the counts and the clearest such order with the database's answers.
  */
 export async function expectNoRace(asked: RaceOfCalls): Promise<NoRace> {
   server ??= startServer();
@@ -26,7 +26,7 @@ export async function expectNoRace(asked: RaceOfCalls): Promise<NoRace> {
     return { orders, runs };
   }
   const error = new Error([failureText(race, width), ...notes].join("\n"));
-  // The lesson is the message: where it was thrown helps nobody.
+  // A stack trace would only distract from the message.
   error.stack = `Error: ${error.message}`;
   throw error;
 }

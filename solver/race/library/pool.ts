@@ -6,8 +6,8 @@ import { applicationTypes } from "./application-types.ts";
 type Callback = (error: unknown, result?: unknown, done?: () => void) => void;
 
 /**
- * A pool as `pg` has it, for code that knows nothing of races: drivers and query builders take it for one,
- * by what it can do and by the name of its class.
+ * A replacement for `pg.Pool` that hands statements to the race. Query builders recognize a pool by its
+ * methods and by "Pool" in its class name.
  */
 export class RacePool extends EventEmitter {
   readonly options: { readonly max: number };
@@ -27,7 +27,7 @@ export class RacePool extends EventEmitter {
     return answer(this.#client(), callback, (client) => () => client.release());
   }
 
-  /** On a connection of its own, as always with a pool: also while the caller has a transaction open. */
+  /** Runs a query on a separate connection, as `pg` does even while the caller has a transaction open. */
   query(...asked: readonly unknown[]): Promise<unknown> | undefined {
     const { config, callback } = queryOf(asked);
     const run = async () => {
@@ -41,7 +41,7 @@ export class RacePool extends EventEmitter {
     return answer(run(), callback);
   }
 
-  /** The race ends its connections itself. */
+  /** Does nothing: the race closes its connections itself. */
   async end(): Promise<void> {
     await Promise.resolve();
   }
@@ -61,7 +61,6 @@ export class RacePool extends EventEmitter {
   }
 }
 
-/** A client of such a pool. */
 export class RaceClient extends EventEmitter {
   readonly #connection: Connection;
   #isReleased = false;
@@ -88,7 +87,7 @@ export class RaceClient extends EventEmitter {
   }
 }
 
-/** The ways in which a query is asked: a text or a configuration, then values, then a callback. */
+/** Parses the arguments of `query`: a text or a configuration, then values, then a callback. */
 function queryOf([first, ...rest]: readonly unknown[]): {
   readonly config: pg.QueryConfig;
   readonly callback: Callback | undefined;
@@ -103,7 +102,7 @@ function queryOf([first, ...rest]: readonly unknown[]): {
   return { config: values === undefined ? config : { ...config, values }, callback };
 }
 
-/** Gives a result by the callback where there is one, and as a promise else. */
+/** Passes a result to the callback if there is one, and otherwise returns the promise. */
 function answer<Result>(
   result: Promise<Result>,
   callback: Callback | undefined,

@@ -18,18 +18,18 @@ import type { RaceOfCalls } from "./types.ts";
 
 const connectionsDefault = 10;
 
-/** What a document says of a race besides what was found. */
+/** The source and labels of a published race. */
 export type Named = Pick<Race, "source" | "title"> & {
-  /** What holds where the rule gives true. */
+  /** The rule's name. */
   readonly rule: string;
 };
 
 export type RacedCalls = {
   readonly race: Race;
   readonly runs: number;
-  /** What those wait for who wait for ever. */
+  /** Why calls wait for ever. */
   readonly notes: readonly string[];
-  /** Why the race says nothing: a call that sends nothing, or one that always fails. */
+  /** Why the race proves nothing: a call sends no statement, or always fails. */
   readonly silence: string | undefined;
   readonly failure: string | undefined;
 };
@@ -112,7 +112,7 @@ function schemaFault(schema: string, { message, position }: ServerError): string
   return `The schema fails in line ${line}, "${schema.split("\n")[line - 1]?.trim()}": ${message}`;
 }
 
-/** The setup is no part of the race: it has an ordinary pool. */
+/** Runs the setup on an ordinary pool, outside the race. */
 async function withPool(
   { host, database }: Place,
   work: (pool: pg.Pool) => unknown,
@@ -132,14 +132,14 @@ function callsOf(calls: RaceOfCalls["calls"], max: number): readonly Call[] {
   }));
 }
 
-/** Everything of a pool that code asks of it is there. */
+/** Returns a `RacePool` typed as `pg.Pool`; it has the members that applications use. */
 function poolOf(connect: () => Promise<Connection>, max: number): pg.Pool {
   return new RacePool(connect, max) as unknown as pg.Pool;
 }
 
-/** Each complaint of the rule counts as a rule of its own, so that the orders are told apart by it. */
+/** Returns a judge that counts each distinct failure message as a separate rule. */
 function judgeOf(
-  { boss }: World,
+  { observer }: World,
   {
     names,
     rule,
@@ -149,12 +149,12 @@ function judgeOf(
     readonly names: readonly string[];
     readonly rule: NonNullable<RaceOfCalls["rule"]>;
     readonly complaints: string[];
-    /** What it is called where it gives false. */
+    /** The failure message for a rule that returns false. */
     readonly title: string;
   },
 ): Judge {
   const connection: Connection = {
-    query: (query) => boss.query(query),
+    query: (query) => observer.query(query),
     isInTransaction: () => false,
     release: () => undefined,
   };

@@ -10,8 +10,8 @@ type Seen = {
 };
 
 /**
- * Watches what calls do. A call that fails in every order, or sends no statement, changes nothing, so no order
- * breaks a rule by it: then the test would be green and say nothing.
+ * Detects calls that fail in every order or send no statement. A test with such a call would pass without
+ * proving anything.
  */
 export function watchingCalls(names: readonly string[]): {
   readonly watched: (judge: Judge) => Judge;
@@ -23,7 +23,7 @@ export function watchingCalls(names: readonly string[]): {
   const seen = names.map((): Seen => ({ isSilent: true, isGood: false, thrown: undefined }));
   const note = (call: Seen, { ended, turns }: RanOrder, at: number): void => {
     const end = ended[at];
-    // A call that never ended waits, which is told by itself.
+    // A call that waits for ever is reported elsewhere.
     if (end === undefined || turns.some(({ who }) => who === at)) call.isSilent = false;
     if (end === undefined || end.ok) call.isGood = true;
     else call.thrown ??= { error: end.thrown };

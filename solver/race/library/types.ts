@@ -9,20 +9,20 @@ export type RaceOfCalls = {
    * given a pool. It runs once.
    */
   readonly schema: string | ((pool: Pool) => unknown);
-  /** What runs at the same time: an application's own functions, given a pool as `pg` has it. */
+  /** The application's functions that run concurrently. Each receives a `pg` pool. */
   readonly calls: Readonly<Record<string, (pool: Pool) => unknown>>;
   /**
-   * What has to hold at the end of every order: it is broken where this throws or gives false. Without it,
-   * an order is broken that ends as none does in which one call goes after the other.
+   * Checks the end of every order, which is broken if this throws or returns false. By default, an order is
+   * broken if no serial order of the calls ends the same way.
    */
   readonly rule?: (db: Pool, told: Told) => unknown;
-  /** Of transactions that do not say it themselves; `read committed`, as in PostgreSQL, if nothing is said. */
+  /** The level of transactions that set none. Default: `read committed`, as in PostgreSQL. */
   readonly isolation?: "read committed" | "repeatable read" | "serializable";
-  /** Runs before every order: for fake clocks, seeds, and what the calls keep outside of the database. */
+  /** Runs before every order, to reset fake clocks, seeds and other state outside the database. */
   readonly before?: () => unknown;
-  /** Connections of the pool, 10 as with `pg` if nothing is said. */
+  /** The size of the pool. Default: 10, as in `pg`. */
   readonly max?: number;
-  /** Runs at most this many orders, 2000 if nothing is said. */
+  /** The most orders to run. Default: 2000. */
   readonly runs?: number;
 };
 

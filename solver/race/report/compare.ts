@@ -1,6 +1,6 @@
 import type { Race, RaceLevel } from "@receipts/formats/race.ts";
 
-/** Says in which counts a result differs from an earlier one, at the levels that both have. */
+/** Returns the counts that differ from an earlier result, at the levels that both have. */
 export function differencesFrom(earlier: Race, now: Race): readonly string[] {
   const both = now.levels.flatMap((level) => {
     const before = earlier.levels.find((one) => one.level === level.level);
@@ -13,7 +13,7 @@ export function differencesFrom(earlier: Race, now: Race): readonly string[] {
   });
 }
 
-/** All that is counted, by the names of transactions and rules. */
+/** Renders a level's counts with the names of transactions and rules. */
 function countsOf(race: Race, { orders, broken, outcomes, undecided }: RaceLevel): string {
   if (orders === null) return `no counts (${undecided})`;
   const ends = outcomes.map(({ ends: each, broken: rules, orders: number }) => {

@@ -2,14 +2,11 @@ import type { RaceAnswer } from "@receipts/formats/race.ts";
 import type { WalkedTurn } from "@receipts/formats/race-walk.ts";
 import { answerWords } from "./words.ts";
 
-/** Below so many characters a lane is too narrow for SQL. */
+/** The narrowest lane, in characters, in which SQL is readable. */
 const laneMin = 32;
 const gap = 2;
 
-/**
- * Draws turns from top to bottom, a lane for each transaction, side by side where `width` allows it and
- * else below each other with the name before them.
- */
+/** Draws turns from top to bottom: in a lane for each transaction if `width` allows, otherwise as a list. */
 export function lanesText(
   turns: readonly WalkedTurn[],
   names: readonly string[],
@@ -26,7 +23,7 @@ export function lanesText(
     lane,
   );
   const lines = turns.flatMap((turn, at) => {
-    const cells = names.map((_, who) => wrapped(toldBy(turn, who), lane));
+    const cells = names.map((_, who) => wrapped(linesOf(turn, who), lane));
     const height = Math.max(...cells.map(({ length }) => length));
     return Array.from({ length: height }, (_, line) =>
       row(
@@ -50,17 +47,17 @@ function listText(turns: readonly WalkedTurn[], names: readonly string[], width:
   const lines = turns.flatMap((turn) =>
     [turn.who, ...names.keys()].flatMap((who, at) => {
       if (at > 0 && who === turn.who) return [];
-      const told = wrapped(toldBy(turn, who), Math.max(width - label, laneMin));
+      const told = wrapped(linesOf(turn, who), Math.max(width - label, laneMin));
       return told.map((line, n) => `${(n === 0 ? (names[who] ?? "") : "").padEnd(label)}${line}`);
     }),
   );
   return `${lines.join("\n")}\n`;
 }
 
-/** What one transaction does in a turn: its statement, and what it is answered. */
-function toldBy({ who, statement, answers, waits }: WalkedTurn, whose: number): readonly string[] {
+/** Returns the lines of one transaction in a turn: its statement and its answers. */
+function linesOf({ who, statement, answers, waits }: WalkedTurn, whose: number): readonly string[] {
   const told = answers
-    // That a commit is answered by COMMIT goes without saying.
+    // Omit an answer that only repeats the statement, such as COMMIT.
     .filter((one) => one.who === whose && !isEcho(statement.text, one.answer))
     .map(({ answer }) => `${who === whose ? "→" : "goes on →"} ${answerWords(answer)}`);
   if (who !== whose) return told;
@@ -74,7 +71,7 @@ function isEcho(text: string, answer: RaceAnswer): boolean {
   return "done" in answer && answer.done.toLowerCase() === text.toLowerCase();
 }
 
-/** Breaks lines at spaces; what follows the first part of a line is set in. */
+/** Wraps lines at spaces, and indents the continuations. */
 function wrapped(lines: readonly string[], width: number): readonly string[] {
   return lines.flatMap((line) => {
     const parts: string[] = [];

@@ -3,7 +3,7 @@ import { isBroken, walk } from "@receipts/formats/race-walk.ts";
 import { lanesText } from "./lanes.ts";
 import { refusalWords, rowWords } from "./words.ts";
 
-/** What was found, for a person: the counts of each level, and the clearest order that breaks a rule. */
+/** Renders a result: the counts of each level, and the clearest order that breaks a rule. */
 export function raceText(race: Race, width: number): string {
   const title = race.title === "" ? race.source.path : `${race.source.path}: ${race.title}`;
   const levels = race.levels.map((level) => levelText(race, level)).join("");
@@ -13,7 +13,7 @@ export function raceText(race: Race, width: number): string {
   return `${title}\n\n${levels}\n${orderText(race, worst, shown, width)}`;
 }
 
-/** The same for a test that fails: what is wrong comes first, and nothing is said of what is good. */
+/** Renders the message of a failing test, which lists only the broken outcomes. */
 export function failureText(race: Race, width: number): string {
   const [level] = race.levels;
   const worst = level?.outcomes.find(isBroken);
@@ -38,7 +38,7 @@ function levelText(race: Race, { level, orders, broken, undecided, outcomes }: R
   return `${head}${verdict}\n${ends}`;
 }
 
-/** `22: "one ticket is sold once" is broken` */
+/** Renders an outcome, such as `22: "one ticket is sold once" is broken`. */
 function outcomeText({ transactions, rules }: Race, { orders, broken, ends }: RaceOutcome): string {
   const rulesBroken = broken.map((rule) => `"${rules[rule]?.name}" is broken`);
   const others = ends.flatMap((end, who) => {
@@ -51,7 +51,7 @@ function outcomeText({ transactions, rules }: Race, { orders, broken, ends }: Ra
   return `${orders ?? "found"}: ${told === "" ? "all commit, every rule holds" : told}`;
 }
 
-/** One order with every answer, and the tables that it leaves. */
+/** Renders an outcome's clearest order with every answer, and the tables at its end. */
 function orderText(
   race: Race,
   { level, start }: RaceLevel,

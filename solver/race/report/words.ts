@@ -1,6 +1,6 @@
 import type { RaceAnswer, RaceValue } from "@receipts/formats/race.ts";
 
-/** What PostgreSQL means by the refusals that races end in. */
+/** The meanings of the SQLSTATEs that are common in races. */
 const refusals: Readonly<Record<string, string>> = {
   "23505": "the key is there already",
   "23503": "a foreign key has no match",
@@ -11,7 +11,7 @@ const refusals: Readonly<Record<string, string>> = {
   "55P03": "the lock is taken",
 };
 
-/** A way to end, with what a SQLSTATE means: `refused: 40P01, a deadlock`. */
+/** Renders a SQLSTATE with its meaning: `refused: 40P01, a deadlock`. */
 export function refusalWords(code: string, constraint?: string): string {
   const meaning = refusals[code];
   const where = constraint === undefined ? "" : ` (${constraint})`;
@@ -20,7 +20,7 @@ export function refusalWords(code: string, constraint?: string): string {
 
 const rowsMax = 5;
 
-/** An answer in a few words: rows as `stock 1`, or the server's own word for what is done. */
+/** Renders an answer briefly: rows as `stock 1`, or the server's command tag. */
 export function answerWords(answer: RaceAnswer): string {
   if ("refused" in answer) return refusalWords(answer.refused, answer.constraint);
   const { done, columns, rows } = answer;
@@ -31,7 +31,7 @@ export function answerWords(answer: RaceAnswer): string {
   return [...told, ...(more > 0 ? [`${more} more rows`] : [])].join("; ");
 }
 
-/** `id 1, stock 0` */
+/** Renders a row as `id 1, stock 0`. */
 export function rowWords(columns: readonly string[], row: readonly RaceValue[]): string {
   return columns.map((column, at) => `${column} ${valueWords(row[at] ?? null)}`).join(", ");
 }

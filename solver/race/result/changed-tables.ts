@@ -1,8 +1,8 @@
 import type { Race } from "@receipts/formats/race.ts";
 
 /**
- * The same race without the tables that no order changes. An application's own migrations make many, and
- * write into them when they ran, which is another moment each time.
+ * Removes the tables that no order changes. An application's migrations create many, and some hold the time of
+ * the migration, which differs between runs.
  */
 export function withChangedTables(race: Race): Race {
   const changed = race.tables.flatMap((_, table) =>

@@ -8,12 +8,12 @@ import type { SessionAnswer } from "../run/session.ts";
 import type { Tables } from "../run/world.ts";
 import type { Committed, RaceNode } from "./tree.ts";
 
-/** What the rows of a race are read with. */
+/** The tables of a race, and the values to mask because they vary. */
 export type Reading = { readonly tables: readonly Table[]; readonly varying: Varying };
 
 const varies: RaceValue = { varies: true };
 
-/** Tables as a document has them: sorted, with a mark for what is another in every run. */
+/** Returns the tables with their rows sorted and varying values masked. */
 export function committedOf(tables: Tables, { tables: known, varying }: Reading): Committed {
   return known.map(({ oid, numbers }, at) => {
     const isVarying = numbers.map((number) => varying.columns.has(columnKey(oid, number)));
@@ -25,8 +25,8 @@ export function committedOf(tables: Tables, { tables: known, varying }: Reading)
 }
 
 /**
- * Writes the orders of a level as a document has them. A turn is known from one order in which it was
- * taken; in the others, the tables are what they were before it, but for the rows that it changed.
+ * Adds the committed tables to every turn of a graph. A turn was observed in one order only, so its changes to
+ * the rows are applied to the state of each order that contains it.
  */
 export function treeOf(graph: Graph, initial: Committed, reading: Reading): RaceNode {
   const made = new Map<Graph, RaceNode>();
@@ -66,7 +66,7 @@ function stateAfter(state: Committed, { seen }: TakenTurn, reading: Reading): Co
   });
 }
 
-/** By the first value that differs: numbers by their size, before all other texts. */
+/** Compares rows by the first value that differs. Numbers sort numerically, and before other values. */
 function compareRows(one: readonly RaceValue[], other: readonly RaceValue[]): number {
   for (const [at, value] of one.entries()) {
     const [first, second] = [sortKey(value), sortKey(other[at] ?? null)];
@@ -96,7 +96,7 @@ function statementOf(
   };
 }
 
-/** An answer without what differs between versions of the server. */
+/** Returns an answer with varying values masked and no error message, which depends on the server's version. */
 export function answerOf(text: string, answer: SessionAnswer, { varying }: Reading): RaceAnswer {
   if ("refused" in answer) {
     const { refused, constraint } = answer;

@@ -2,12 +2,12 @@ import type { Race, RaceTurn } from "@receipts/formats/race.ts";
 import { outcomesOf } from "./outcomes.ts";
 import type { Committed, LevelFound, RaceNode } from "./tree.ts";
 
-/** What a race is, whatever came out of it. */
+/** The fields of a result that do not depend on the orders. */
 export type RaceHead = Pick<Race, "source" | "title" | "transactions" | "rules" | "tables">;
 
 /**
- * Writes what was found as a document. Everything is numbered by a walk through the finished trees, so
- * that the same orders give the same document however they were found.
+ * Builds the result. It numbers everything in a walk of the finished trees, so the document does not depend on
+ * how the orders were found.
  */
 export function raceDocument(
   { source, title, transactions, rules, tables }: RaceHead,
@@ -73,7 +73,7 @@ export function raceDocument(
   };
 }
 
-/** A list that holds equal items once. */
+/** Returns a list that stores equal items once. */
 function listOnce<Item>(): { readonly items: Item[]; readonly place: (item: Item) => number } {
   const items: Item[] = [];
   const places = new Map<string, number>();

@@ -1,4 +1,4 @@
-import type { Race, RaceEnd } from "@receipts/formats/race.ts";
+import type { Race, RaceEnd, RaceLevel } from "@receipts/formats/race.ts";
 import { isBroken, ordersLeft } from "@receipts/formats/race-walk.ts";
 
 /** Orders that end alike. */
@@ -24,6 +24,11 @@ export function outcomesOf(race: Pick<Race, "nodes" | "answers">, start: number)
   return { orders: total.all, broken: total.broken, outcomes: outcomes.sort(compareOutcomes) };
 }
 
+/** Returns whether every order of a level was decided and none is broken. */
+export function holdsAt({ undecided, outcomes }: RaceLevel): boolean {
+  return undecided === null && !outcomes.some(isBroken);
+}
+
 function compareOutcomes(one: Outcome, other: Outcome): number {
   if (isBroken(one) !== isBroken(other)) return isBroken(one) ? -1 : 1;
   if (one.orders !== other.orders) return one.orders > other.orders ? -1 : 1;
@@ -34,7 +39,7 @@ function compareOutcomes(one: Outcome, other: Outcome): number {
 
 type Counts = ReadonlyMap<string, bigint>;
 
-/** By the text of an end. A node stands after all that it leads to. */
+/** Counts orders by the JSON of their end. It relies on each node following its successors in the list. */
 function countEnds({ nodes }: Pick<Race, "nodes">, start: number): Counts {
   const counted: Counts[] = [];
   for (const node of nodes.slice(0, start + 1)) {
@@ -52,7 +57,7 @@ function countEnds({ nodes }: Pick<Race, "nodes">, start: number): Counts {
   return counted[start] ?? new Map();
 }
 
-/** The rest of an order, with what makes it hard to read. */
+/** The rest of an order, with its numbers of switches and waits. */
 type Path = {
   readonly changes: number;
   readonly waits: number;
@@ -60,7 +65,7 @@ type Path = {
   readonly rest: Path | undefined;
 };
 
-/** Gives the clearest order to an end: fewest changes of who goes, then fewest who wait. */
+/** Returns a lookup of the clearest order to an end: the fewest switches between sides, then the fewest waits. */
 function clearestFrom(
   race: Pick<Race, "nodes" | "answers">,
   start: number,
@@ -80,7 +85,7 @@ function clearestFrom(
   };
 }
 
-/** The clearest rest of an order to each end, for who comes to a node after a turn of `last`. */
+/** Returns the clearest path from a node to each end, given that side `last` took the turn before. */
 function pathsAt(
   { nodes, answers }: Pick<Race, "nodes" | "answers">,
   place: number,

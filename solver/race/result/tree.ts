@@ -16,7 +16,7 @@ export type Committed = readonly Contents[];
 type Turn = {
   readonly who: number;
   readonly statement: RaceStatement;
-  /** Whose answer, and what: none where the statement waits, more where it lets others go on. */
+  /** Answers by side: none if the statement waits, several if it unblocks others. */
   readonly answers: readonly (readonly [number, RaceAnswer])[];
   readonly committed: Committed;
 };
@@ -31,6 +31,6 @@ export type RaceNode = {
 export type LevelFound = {
   readonly level: RaceLevel["level"];
   readonly root: RaceNode;
-  /** Why the tree is not all there is; `undefined` where it is. */
+  /** Why the tree is incomplete; `undefined` when it is complete. */
   readonly undecided: string | undefined;
 };

@@ -5,7 +5,7 @@ import type { World } from "../run/world.ts";
 import { committedOf, treeOf } from "./committed.ts";
 import { raceDocument } from "./document.ts";
 
-/** Writes down what was found at some levels of one world. */
+/** Returns the result document for the explored levels. */
 export function writeRace(
   { schema, initial }: Pick<World, "schema" | "initial">,
   head: Pick<Race, "source" | "title" | "transactions" | "rules">,

@@ -1,7 +1,7 @@
-/** Tells who waits that something has happened. */
+/** Wakes the scheduler when a side or a session changes state. */
 export type Bell = {
   readonly ring: () => void;
-  /** Resolves at the next ring with true, and with false when there is none in time. */
+  /** Resolves with true at the next ring, or with false after the timeout. */
   readonly next: (milliseconds: number) => Promise<boolean>;
 };
 

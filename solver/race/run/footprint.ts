@@ -3,21 +3,20 @@ import type { Schema } from "./schema.ts";
 import type { Session, SessionState } from "./session.ts";
 
 /**
- * What one side did in a turn, by tables and sequences: PostgreSQL keeps their locks until a transaction
- * ends, also those taken in functions, triggers and foreign keys, so what a transaction touched earlier is
- * in it as well.
+ * The tables and sequences that one side touched in a turn, also through functions, triggers and foreign keys.
+ * They are read from its locks, so they include all that its transaction touched earlier.
  */
 export type Part = {
   readonly side: number;
   readonly what: "statement" | "end";
-  /** It left no lock to look at, or reaches further than tables: it is never swapped. */
+  /** Whether the locks cannot show all its effects. Such a turn is never swapped. */
   readonly isAlone: boolean;
   readonly isFirst: boolean;
-  /** It took the transaction's id from the server, or gave it back: what others read of such ids changes. */
+  /** Whether it acquired or released a transaction id, which other sides can observe. */
   readonly movesId: boolean;
   readonly reads: ReadonlySet<string>;
   readonly writes: ReadonlySet<string>;
-  /** What nobody else may even read. */
+  /** The tables that it has locked against readers too. */
   readonly excludes: ReadonlySet<string>;
 };
 
@@ -41,7 +40,7 @@ export const untouched: Touched = {
   advisory: "",
 };
 
-/** Reads off the locks of a session what its transaction has touched. */
+/** Returns what a session's transaction has touched, according to its locks. */
 export function touchedBy(
   { process, state }: Session,
   locks: readonly Lock[],
@@ -53,7 +52,7 @@ export function touchedBy(
     .map(({ name, isGranted }) => `${name} ${isGranted}`);
   const touched = own.flatMap(({ kind, mode, relation }) => {
     const known = kind === "relation" ? relations.get(relation ?? 0) : undefined;
-    // What serializable transactions have read is noted as locks too.
+    // Skip the predicate locks of serializable transactions.
     return known === undefined || mode === "SIReadLock" ? [] : [{ ...known, mode }];
   });
   const names = (those: typeof touched) => new Set(those.map(({ name }) => name));
@@ -70,7 +69,7 @@ export function touchedBy(
   };
 }
 
-/** What a side did in a turn, from what its session had touched before it and has after. */
+/** Returns a side's footprint in a turn, from its locks before and after. */
 export function partOf(
   side: number,
   { before, after }: { readonly before: Touched; readonly after: Touched },

@@ -1,35 +1,35 @@
 import { RaceProblem } from "../problem.ts";
 
 /**
- * Processes of the server that are held while they wait for a lock, so that of several that may go on at
- * once each does so when it is told to, and not as it happens.
+ * Server processes that are paused while they wait for a lock. When several become unblocked at once, the
+ * scheduler resumes them one by one, so their order is deterministic.
  */
 const held = new Set<number>();
 
-/** Stops a process where it is. */
+/** Pauses a server process. */
 export function hold(server: number): void {
   if (held.has(server)) return;
-  if (held.size === 0) process.once("exit", letAllGo);
+  if (held.size === 0) process.once("exit", resumeAll);
   signal(server, "SIGSTOP");
   held.add(server);
 }
 
-export function letGo(server: number): void {
+export function resume(server: number): void {
   if (!held.delete(server)) return;
   signal(server, "SIGCONT");
-  if (held.size === 0) process.off("exit", letAllGo);
+  if (held.size === 0) process.off("exit", resumeAll);
 }
 
-/** Whoever ends this process in the middle of an order calls it first: a held process can't be shut down. */
-export function letAllGo(): void {
-  for (const server of held) letGo(server);
+/** Resumes all paused processes. Call it before exiting, since a paused process cannot shut down. */
+export function resumeAll(): void {
+  for (const server of held) resume(server);
 }
 
 function signal(server: number, name: "SIGSTOP" | "SIGCONT"): void {
   try {
     process.kill(server, name);
   } catch (error) {
-    // One that is gone needs no more.
+    // A process that has exited needs no resuming.
     if (name === "SIGCONT") return;
     throw new RaceProblem(`The server's processes can't be held from here: ${error}.`);
   }

@@ -7,7 +7,7 @@ export type Lock = {
   readonly mode: string;
   readonly isGranted: boolean;
   readonly relation: number | null;
-  /** The words that the server's own message has for it. */
+  /** The lock's name in the server's "still waiting for" message. */
   readonly name: string;
 };
 
@@ -27,12 +27,11 @@ type LockRow = {
   readonly objsubid: number | null;
 };
 
-/** Reads the locks of some processes. */
 export async function readLocks(
-  boss: pg.Client,
+  observer: pg.Client,
   processes: readonly number[],
 ): Promise<readonly Lock[]> {
-  const { rows } = await boss.query<LockRow>({
+  const { rows } = await observer.query<LockRow>({
     name: "locks",
     text: `select pid, locktype, mode, granted, relation, database, page, tuple, virtualxid,
       transactionid, classid, objid, objsubid from pg_locks where pid = any($1)`,

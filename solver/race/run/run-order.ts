@@ -1,7 +1,7 @@
 import type { RaceLevel } from "@receipts/formats/race.ts";
 import { RaceProblem } from "../problem.ts";
 import { makeBell } from "./bell.ts";
-import { letGo } from "./holding.ts";
+import { resume } from "./holding.ts";
 import type { SessionAnswer } from "./session.ts";
 import { Abandoned, type Call, type Ended, nextRequest, type Side } from "./side.ts";
 import { makeSlots } from "./slots.ts";
@@ -13,7 +13,7 @@ import type { World } from "./world.ts";
 
 /** A statement as the code sent it. */
 export type SentStatement = {
-  /** What opened the transaction just before. */
+  /** The BEGIN that was sent just before, if any. */
   readonly begin: string | undefined;
   readonly text: string;
   readonly parameters: readonly unknown[];
@@ -23,38 +23,38 @@ export type SentStatement = {
 export type TakenTurn = {
   readonly who: number;
   readonly statement: SentStatement;
-  /** That of `who` first: none where the statement waits, more where it lets others go on. */
+  /** Answers by side, that of `who` first: none if the statement waits, several if it unblocks others. */
   readonly answers: readonly (readonly [number, SessionAnswer])[];
-  /** Of each side, whether it can go next. */
+  /** By side: whether it can take the next turn. */
   readonly able: readonly boolean[];
-  /** `undefined` where nobody looked, because the turn was known. */
+  /** `undefined` for a known turn, which is not observed again. */
   readonly seen: Seen | undefined;
 };
 
 /** One order, from the setup to its end. */
 export type RanOrder = {
-  /** Of each side, whether it can go first. */
+  /** By side: whether it can take the first turn. */
   readonly able: readonly boolean[];
   readonly turns: readonly TakenTurn[];
-  /** Of each side; `undefined` for one that waits for ever. */
+  /** By side: how it ended; `undefined` if it waits for ever. */
   readonly ended: readonly (Ended | undefined)[];
-  /** What those wait for, each in a sentence. */
+  /** A sentence for each side that waits for ever. */
   readonly stuck: readonly string[];
-  /** Whether anybody had to wait for a connection of the pool. */
+  /** Whether a side had to wait for a connection of the pool. */
   readonly wasFull: boolean;
 };
 
 export type OrderOptions = {
   readonly level: RaceLevel["level"];
-  /** Who goes next, of those who can. */
+  /** Chooses the side that takes the next turn. */
   readonly choose: (turn: number, able: readonly number[]) => number;
-  /** The first turns as they were taken before: nobody looks at what they do. */
+  /** The first turns, where an earlier run has observed them already. */
   readonly known: readonly TakenTurn[];
   /** How many connections all sides may have at a time. */
   readonly connectionsMax: number;
 };
 
-/** Takes the statements of all sides in one order. */
+/** Resets the database, and runs the statements of all sides in one order. */
 export async function runOrder(
   world: World,
   calls: readonly Call[],
@@ -105,14 +105,14 @@ export async function runOrder(
   }
 }
 
-/** What is wrong with the race itself is no way to end. */
+/** Rethrows a side's `RaceProblem`, which is an error in the race and not an outcome. */
 function refuseProblems(sides: readonly Side[]): void {
   for (const { ended } of sides) {
     if (ended?.ok === false && ended.thrown instanceof RaceProblem) throw ended.thrown;
   }
 }
 
-/** Whose turn it was comes first, then the others as the race names them. */
+/** Ranks the side that took the turn first, and the others in their order. */
 function rank(place: number, who: number): number {
   return place === who ? -1 : place;
 }
@@ -121,15 +121,15 @@ function ableOf(sides: readonly Side[]): readonly boolean[] {
   return sides.map((side) => nextRequest(side) !== undefined);
 }
 
-/** Ends what still waits or is open, so that the next order can begin. */
+/** Cancels waiting statements and rolls back open transactions, so that the next order can begin. */
 async function giveUp({ world, sides }: Order): Promise<void> {
   for (const request of sides.flatMap(({ requests }) => [...requests])) {
     if (request.state === "parked") {
       request.settle({ ok: false, error: new Abandoned("this order is over") });
       continue;
     }
-    letGo(request.session.process);
-    await world.boss.query("select pg_cancel_backend($1)", [request.session.process]);
+    resume(request.session.process);
+    await world.observer.query("select pg_cancel_backend($1)", [request.session.process]);
   }
   const open = world.sessions.flat().filter((session) => session.state() !== "none");
   await Promise.all(open.map((session) => session.send({ text: "rollback" })));

@@ -1,21 +1,21 @@
 import type { EventEmitter } from "node:events";
 import pg from "pg";
 
-/** A column of an answer, with where its values come from when that is a table. */
+/** A column of an answer, with its source table and column number, or 0 if it has none. */
 type AnswerColumn = {
   readonly name: string;
   readonly table: number;
   readonly number: number;
 };
 
-/** What a server answered, in its own texts. */
+/** A successful answer, with values in the server's text format. */
 export type Answered = {
   readonly done: string;
   readonly columns: readonly AnswerColumn[] | undefined;
   readonly rows: readonly (readonly (string | null)[])[];
 };
 
-/** What it refused. */
+/** An error from the server; `refused` is its SQLSTATE. */
 type Refused = {
   readonly refused: string;
   readonly constraint: string | undefined;
@@ -24,25 +24,25 @@ type Refused = {
 
 export type SessionAnswer = Answered | Refused;
 
-/** What the driver gives to the code that asked. */
+/** The driver's result or error, for the code that sent the statement. */
 export type Delivery =
   | { readonly ok: true; readonly result: unknown }
   | { readonly ok: false; readonly error: unknown };
 
-/** Of a transaction: none is open, one is, or one that failed. */
+/** The state of a session's transaction. */
 export type SessionState = "none" | "open" | "failed";
 
-/** By the letters of the protocol. */
+/** States by the status letter of the protocol's ReadyForQuery message. */
 const states: Readonly<Record<string, SessionState>> = { I: "none", T: "open", E: "failed" };
 
-/** A connection that tells when its statement has to wait. */
+/** A connection that reports when its statement waits for a lock. */
 export type Session = {
-  /** The server's process for it. */
+  /** The id of its server process. */
   readonly process: number;
-  /** Sends a statement after those before it. Its answers are there when the server is ready for the next. */
+  /** Queues a statement, and resolves when the server is ready for the next one. */
   readonly send: (query: pg.QueryConfig) => Promise<readonly [SessionAnswer, Delivery]>;
   readonly state: () => SessionState;
-  /** Hears the server's name for the lock that the statement waits for, after the check for deadlocks. */
+  /** Called with the name of the lock that the statement waits for, after the server's deadlock check. */
   onWait: (lock: string) => void;
   readonly close: () => Promise<void>;
 };
@@ -50,7 +50,7 @@ export type Session = {
 /** Where a server is, and the database in it. */
 export type Place = { readonly host: string; readonly database: string };
 
-/** What each session starts with: it tells who waits, and answers with the same texts everywhere. */
+/** Settings that make a session report lock waits, and answer alike on every machine. */
 const sessionSettings = [
   "log_lock_waits=on",
   "deadlock_timeout=1ms",
@@ -61,7 +61,10 @@ const sessionSettings = [
   "max_parallel_workers_per_gather=0",
 ];
 
-/** Connects as the superuser, whom the settings need. */
+/** Type parsers that leave every value in the server's text format. */
+export const asText = { getTypeParser: () => (text: string) => text };
+
+/** Connects as the superuser, as the settings require. */
 export async function connect({ host, database }: Place): Promise<pg.Client> {
   const client = new pg.Client({
     host,
@@ -70,7 +73,7 @@ export async function connect({ host, database }: Place): Promise<pg.Client> {
     application_name: "yichus race",
     options: sessionSettings.map((setting) => `-c ${setting}`).join(" "),
   });
-  // A connection that breaks fails the statement that it is at.
+  // A broken connection also fails its current statement, which reports the error.
   client.on("error", () => undefined);
   await client.connect();
   return client;
@@ -79,10 +82,7 @@ export async function connect({ host, database }: Place): Promise<pg.Client> {
 /** Databases that this process has made, to name the next one. */
 let made = 0;
 
-/**
- * Does some work in an empty database of its own, which is gone afterwards: whatever else a server has
- * stays as it is.
- */
+/** Runs `work` in a new, empty database, and drops that database afterwards. */
 export async function inDatabase<Result>(
   host: string,
   work: (place: Place) => Promise<Result>,
@@ -132,7 +132,7 @@ export async function openSession(place: Place): Promise<Session> {
   });
   const sendNow = async (query: pg.QueryConfig): Promise<readonly [SessionAnswer, Delivery]> => {
     seen = { done: "", columns: undefined, rows: [] };
-    // An error is told before its locks are let go; this comes after.
+    // The server sends an error before it releases the locks, and ReadyForQuery after.
     const ready = new Promise((resolve) => wire.once("readyForQuery", resolve));
     const delivery = await client.query(query).then(
       (result): Delivery => ({ ok: true, result }),
@@ -172,29 +172,29 @@ export type ServerError = {
   readonly code: string;
   readonly severity: string;
   readonly constraint?: string;
-  /** In the text, from 1. */
+  /** The offset in the statement, from 1. */
   readonly position?: string;
   readonly message: string;
 };
 
-/** By its fields: an application may have a driver of its own, with classes of its own. */
+/** Recognizes a server error by its fields, since an application may use another copy of the driver. */
 export function isFromServer(error: unknown): error is ServerError {
   return error instanceof Error && "severity" in error && "code" in error;
 }
 
-/** The line of a text, from 1, that the server's place in it is on. */
+/** Returns the line, from 1, of an error's position in a text. */
 export function lineOf(text: string, position: string): number {
   return text.slice(0, Number(position) - 1).split("\n").length;
 }
 
 function refusal(error: unknown): Refused {
-  // What the driver itself refuses never reaches the server.
+  // The driver rejected the statement before sending it.
   if (!isFromServer(error)) return { refused: "XX000", constraint: undefined, message: `${error}` };
   const { code, constraint, message } = error;
   return { refused: code, constraint, message };
 }
 
-/** The driver's own reader of the protocol, which emits each message. */
+/** Returns the driver's internal connection, which emits each protocol message. */
 function wireOf(client: pg.Client): EventEmitter {
   const wire: unknown = Reflect.get(client, "connection");
   if (typeof wire === "object" && wire !== null && "on" in wire) return wire as EventEmitter;

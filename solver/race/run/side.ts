@@ -1,7 +1,7 @@
 import type pg from "pg";
 import type { Delivery, Session } from "./session.ts";
 
-/** A connection as the code of a race has it. */
+/** The connection that a call uses. */
 export type Connection = {
   /** Resolves with the driver's own result, when it is this statement's turn. */
   readonly query: (query: pg.QueryConfig) => Promise<unknown>;
@@ -19,12 +19,12 @@ export type Call = {
 export type Request = {
   readonly session: Session;
   readonly query: pg.QueryConfig;
-  /** What opened the transaction just before. */
+  /** The BEGIN that was sent just before, if any. */
   readonly begin: string | undefined;
   readonly settle: (delivery: Delivery) => void;
-  /** It is parked until its turn, then with the server, where it may have to wait. */
+  /** A request is parked until its turn, then sent, and may then wait for a lock. */
   state: "parked" | "sent" | "waits";
-  /** What it waits for, as the server calls it, and since which moment. */
+  /** The lock that it waits for, and the sequence number of that wait. */
   lock: string;
   since: number;
 };
@@ -40,17 +40,17 @@ export type Side = {
   readonly name: string;
   /** In the order in which the code sent them. */
   readonly requests: Request[];
-  /** Whether the code has something to do before it sends its next statement or ends. */
+  /** Whether the call is running towards its next statement or its end. */
   isAtWork: boolean;
   ended: Ended | undefined;
 };
 
-/** Thrown into the code of an order that is given up. */
+/** Thrown into calls that are still running when their order ends. */
 export class Abandoned extends Error {
   override readonly name = "Abandoned";
 }
 
-/** The statement that a side would send in its turn; a connection takes one at a time. */
+/** Returns the statement for a side's next turn. A connection runs one statement at a time. */
 export function nextRequest({ requests }: Side): Request | undefined {
   return requests.find(
     (request, at) =>
@@ -60,8 +60,8 @@ export function nextRequest({ requests }: Side): Request | undefined {
 }
 
 /**
- * Whether a text only opens a transaction and sets what holds in it: nobody else can notice that, so it is
- * no turn. Constraints that are set are checked.
+ * Returns whether a text only opens a transaction and changes its settings. Other sides cannot observe that,
+ * so it takes no turn. SET CONSTRAINTS is excluded because it runs checks.
  */
 export function isBegin(text: string): boolean {
   const bare = text.replace(/--[^\n]*|\/\*[\s\S]*?\*\//g, " ");

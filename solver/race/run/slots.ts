@@ -1,10 +1,10 @@
-/** The connections that all sides of a race share, as those of a pool. */
+/** Limits the connections of all sides together, as a pool does. */
 export type Slots = {
   readonly max: number;
   used: number;
-  /** Those who ask for one while there is none, the first first. */
+  /** The callers that wait for a connection, oldest first. */
   readonly queue: (() => void)[];
-  /** Whether anybody ever had to wait: then who goes before whom matters in ways that no lock tells. */
+  /** Whether a caller ever had to wait. Turns then depend on each other in ways that no lock shows. */
   wasFull: boolean;
 };
 
@@ -12,7 +12,7 @@ export function makeSlots(max: number): Slots {
   return { max, used: 0, queue: [], wasFull: false };
 }
 
-/** Resolves when a connection is free; `setAtWork` hears whether the one who asks can go on. */
+/** Resolves when a connection is free. Calls `setAtWork` when the caller starts and stops waiting. */
 export async function takeSlot(
   slots: Slots,
   setAtWork: (isAtWork: boolean) => void,
@@ -23,7 +23,7 @@ export async function takeSlot(
   }
   slots.wasFull = true;
   setAtWork(false);
-  // Whoever gives one back hands it over.
+  // `giveSlot` hands its connection over directly, so `used` stays the same.
   await new Promise<void>((resolve) => {
     slots.queue.push(() => {
       setAtWork(true);

@@ -7,11 +7,11 @@ import type { World } from "./world.ts";
 
 export type StartedSide = {
   readonly side: Side;
-  /** Refuses all that the code asks for from now on. */
+  /** Rejects the call's further requests. */
   readonly abandon: () => void;
 };
 
-/** Starts the code of a side: its statements are parked until somebody sends them. */
+/** Starts a side's call. Its statements are parked until the scheduler sends them. */
 export function startSide(
   world: Pick<World, "sessions" | "openSession">,
   bell: Bell,

@@ -1,7 +1,7 @@
 import type { Slots } from "./slots.ts";
 import type { Order } from "./take-turn.ts";
 
-/** Says of everybody who waits for ever what it waits for: no deadlock that the server could see. */
+/** Returns what each stuck side waits for. These are deadlocks that the server cannot detect. */
 export async function explainStuck(
   { world, sides }: Order,
   { max }: Slots,
@@ -15,7 +15,7 @@ export async function explainStuck(
       }
       continue;
     }
-    const { rows } = await world.boss.query<{ pids: readonly number[] }>(
+    const { rows } = await world.observer.query<{ pids: readonly number[] }>(
       "select pg_blocking_pids($1) as pids",
       [waiting.session.process],
     );

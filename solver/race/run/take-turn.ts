@@ -1,35 +1,34 @@
 import { idleMsMax, statementMsMax } from "../limits.ts";
 import { RaceProblem } from "../problem.ts";
 import type { Bell } from "./bell.ts";
-import { hold, letGo } from "./holding.ts";
+import { hold, resume } from "./holding.ts";
 import { type Lock, readLocks } from "./locks.ts";
 import type { Session, SessionAnswer } from "./session.ts";
 import type { Request, Side } from "./side.ts";
 import type { World } from "./world.ts";
 
-/** An order while it goes on. */
+/** The state of a running order. */
 export type Order = {
   readonly world: World;
   readonly bell: Bell;
   readonly sides: readonly Side[];
   /** What has happened in the turn so far. */
   turn: Happened;
-  /** Counts the waits, to know who has waited longest. */
+  /** Numbers the waits, to find the oldest. */
   waits: number;
 };
 
-/** What happens in a turn. */
 type Happened = {
-  /** Whose, and what, as they come. */
+  /** The answers with their sides, in the order of arrival. */
   readonly answers: (readonly [number, SessionAnswer])[];
-  /** The side of everyone who does something: whose turn it is, and who goes on because of it. */
+  /** The sessions that ran, with their sides: the one that took the turn, and those that it unblocked. */
   readonly acted: Map<Session, number>;
 };
 
 /**
- * Sends a statement and waits until everybody has an answer or waits for a lock, and all code is at its
- * next statement. Of those who may go on, one does so at a time, the longest waiting first; where it is
- * known that nobody may, nobody looks. Gives the locks after it where it had to look at them.
+ * Sends a statement, and waits until every side has reached its next statement, a lock or its end. Resumes
+ * unblocked sessions one at a time, the longest waiting first; `isAlone` promises that there are none. Returns
+ * the locks after the turn if it had to read them.
  */
 export async function takeTurn(
   order: Order,
@@ -47,7 +46,7 @@ export async function takeTurn(
     if (waiting.length === 0) return undefined;
     for (const { request: each } of waiting) hold(each.session.process);
     if (isAlone) return undefined;
-    // A lock is handed over before the answer is sent that lets it go, so one look tells who may go on.
+    // The server grants a released lock before it answers, so one read shows which sessions are unblocked.
     const locks = await look(order);
     const [next] = waiting
       .filter(({ request: each }) => !isStillWaiting(each, locks))
@@ -55,19 +54,19 @@ export async function takeTurn(
     if (next === undefined) return locks;
     order.turn.acted.set(next.request.session, next.place);
     next.request.state = "sent";
-    letGo(next.request.session.process);
+    resume(next.request.session.process);
   }
 }
 
-/** Reads the locks of everybody in an order. */
+/** Reads the locks of all sessions. */
 export function look({ world }: Pick<Order, "world">): Promise<readonly Lock[]> {
   return readLocks(
-    world.boss,
+    world.observer,
     world.sessions.flat().map(({ process }) => process),
   );
 }
 
-/** One who was let go on may wait again at once, for another lock. */
+/** Returns whether a request still waits for the lock that it reported, and not for another. */
 function isStillWaiting({ session, lock }: Request, locks: readonly Lock[]): boolean {
   return locks.some(
     ({ process, isGranted, name }) => process === session.process && !isGranted && name === lock,
@@ -95,14 +94,14 @@ function send(order: Order, side: Side, request: Request): void {
   });
 }
 
-/** Code that has sent several statements at once may wait for the others before it does anything. */
+/** Marks a side as idle after three event loop turns, since it may be awaiting its other statements. */
 async function restSoon({ bell }: Order, side: Side): Promise<void> {
   for (let round = 0; round < 3; round += 1) await new Promise((resolve) => setImmediate(resolve));
   side.isAtWork = false;
   bell.ring();
 }
 
-/** Waits until nothing goes on by itself. */
+/** Waits until no call and no statement is running. */
 export async function untilQuiet({ sides, bell }: Order): Promise<void> {
   for (;;) {
     const atWork = sides.find(({ isAtWork }) => isAtWork);
@@ -115,7 +114,7 @@ export async function untilQuiet({ sides, bell }: Order): Promise<void> {
       throw new RaceProblem(`The server has no answer after ${seconds} s to: ${sent.query.text}`);
     }
     throw new RaceProblem(
-      `${atWork?.name} sends no statement and does not end within ${seconds} s: does it wait for something else than the database?`,
+      `${atWork?.name} sends no statement and does not end within ${seconds} s: does it wait for something other than the database?`,
     );
   }
 }

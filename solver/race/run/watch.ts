@@ -4,18 +4,18 @@ import type { Request, Side } from "./side.ts";
 import { look, type Order, takeTurn } from "./take-turn.ts";
 import type { Tables } from "./world.ts";
 
-/** What was seen of a turn besides its answers. */
+/** The observed effects of a turn, apart from its answers. */
 export type Seen = {
-  /** What everybody did who did something in it. */
+  /** The footprint of each side that ran in the turn. */
   readonly parts: readonly Part[];
   /** The tables before and after, where a transaction ended. */
   readonly committed: { readonly before: Tables; readonly after: Tables } | undefined;
 };
 
-/** Takes turns and looks at what they touch and commit. */
+/** Takes turns, and observes what they touch and commit. */
 export type Watch = {
   readonly takeSeen: (side: Side, request: Request) => Promise<Seen>;
-  /** Takes a turn of which everything is known, also whether it lets nobody go on who waits. */
+  /** Takes a known turn without observing it. `isAlone` promises that it unblocks no other side. */
   readonly takeUnseen: (side: Side, request: Request, isAlone: boolean) => Promise<undefined>;
 };
 

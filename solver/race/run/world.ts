@@ -2,7 +2,7 @@ import type { RaceLevel } from "@receipts/formats/race.ts";
 import type pg from "pg";
 import type { Lock } from "./locks.ts";
 import { makeSchema, refuseChangedSchema, type Schema } from "./schema.ts";
-import { connect, openSession, type Place, type Session } from "./session.ts";
+import { asText, connect, openSession, type Place, type Session } from "./session.ts";
 
 /** The rows of each table in the server's texts, in the order of the schema's tables. */
 export type Tables = readonly (readonly (readonly (string | null)[])[])[];
@@ -10,24 +10,21 @@ export type Tables = readonly (readonly (readonly (string | null)[])[])[];
 /** A database with the setup in it, and the connections of each side. */
 export type World = {
   readonly schema: Schema;
-  /** The connection that only looks on. */
-  readonly boss: pg.Client;
+  /** The connection that resets and inspects the database, and takes no turns. */
+  readonly observer: pg.Client;
   /** The tables after the setup. */
   readonly initial: Tables;
-  /** The connections that a side has had so far; the first is there from the beginning. */
+  /** By side: the sessions opened so far, at least one. */
   readonly sessions: readonly (readonly Session[])[];
   readonly openSession: (side: number) => Promise<Session>;
-  /**
-   * Brings everything back to how it was after the setup. Transactions that do not name a level of their
-   * own get this one.
-   */
+  /** Restores the state after the setup, and sets the default isolation level. */
   readonly reset: (level: RaceLevel["level"]) => Promise<void>;
-  /** The tables as committed. One that somebody keeps for himself is as it was in `before`. */
+  /** Reads the committed tables. Takes a table that is locked against readers from `before`. */
   readonly readTables: (before?: Tables, locks?: readonly Lock[]) => Promise<Tables>;
   readonly close: () => Promise<void>;
 };
 
-/** Nothing of a session may reach the next order; only what the driver has prepared is kept. */
+/** Returns SQL that clears a session's state, except for the driver's prepared statements. */
 const forget = (level: RaceLevel["level"]) =>
   `close all; set session authorization default; reset role; reset all; discard sequences; discard temp;
   select pg_advisory_unlock_all(); set default_transaction_isolation = '${level}'`;
@@ -37,8 +34,8 @@ export async function openWorld(
   place: Place,
   { setup, sides }: { readonly setup: string; readonly sides: number },
 ): Promise<World> {
-  const boss = await connect(place);
-  const schema = await makeSchema(boss, setup);
+  const observer = await connect(place);
+  const schema = await makeSchema(observer, setup);
   const sessions: Session[][] = await Promise.all(
     Array.from({ length: sides }, async () => [await openSession(place)]),
   );
@@ -49,7 +46,7 @@ export async function openWorld(
     const open = tables.filter(({ oid }) => before === undefined || !isKept(oid));
     if (open.length === 0) return before ?? [];
     const text = open.map(({ read }) => read).join(";");
-    const answers: unknown = await boss.query({ text, rowMode: "array", types: texts });
+    const answers: unknown = await observer.query({ text, rowMode: "array", types: asText });
     const found = Array.isArray(answers) ? answers : [answers];
     return tables.map((table, at) => {
       const place = open.indexOf(table);
@@ -60,7 +57,7 @@ export async function openWorld(
   let now: RaceLevel["level"] = "read committed";
   return {
     schema,
-    boss,
+    observer,
     sessions,
     openSession: async (side) => {
       const session = await openSession(place);
@@ -69,22 +66,19 @@ export async function openWorld(
       return session;
     },
     reset: async (level) => {
-      // What the first order does to the schema, others would do too.
-      if (resets === 1) await refuseChangedSchema(boss, schema);
+      // Check after the first order only, assuming that the others change the schema alike.
+      if (resets === 1) await refuseChangedSchema(observer, schema);
       resets += 1;
       now = level;
       await Promise.all([
-        boss.query(schema.reset),
+        observer.query(schema.reset),
         ...sessions.flat().map((session) => session.send({ text: forget(level) })),
       ]);
     },
     initial: await readTables(),
     readTables,
     close: async () => {
-      await Promise.all([boss.end(), ...sessions.flat().map((session) => session.close())]);
+      await Promise.all([observer.end(), ...sessions.flat().map((session) => session.close())]);
     },
   };
 }
-
-/** Leaves every value as the server wrote it. */
-const texts = { getTypeParser: () => (text: string) => text };

@@ -1,21 +1,21 @@
 import { isAbsolute } from "node:path";
 import { RaceProblem } from "../problem.ts";
-import { letAllGo } from "../run/holding.ts";
+import { resumeAll } from "../run/holding.ts";
 import { type Server, startServer } from "./start-server.ts";
 
-/** By the signal that ends this process, the status that a shell expects of it. */
+/** The exit status that a shell expects after each signal. */
 const signals = { SIGHUP: 129, SIGINT: 130, SIGTERM: 143 } as const;
 
 /**
- * Does some work with a server that nobody else uses, and ends it. Where this process may start no other
- * one, as a run of the manifest may not, whoever started it has made a server for it.
+ * Runs `work` with a private server, and stops the server. A process that may not spawn, such as a row of the
+ * manifest, uses the server that its parent provides.
  */
 export async function useServer<Result>(
   work: (folder: string) => Promise<Result>,
 ): Promise<Result> {
   const server = mayStart() ? await startServer() : givenServer();
   const leave = (signal: keyof typeof signals) => {
-    letAllGo();
+    resumeAll();
     process.exit(signals[signal]);
   };
   for (const signal of ["SIGHUP", "SIGINT", "SIGTERM"] as const) process.once(signal, leave);
@@ -31,7 +31,7 @@ function mayStart(): boolean {
   return process.permission === undefined || process.permission.has("child");
 }
 
-/** Only ever by the folder of its socket, so that it is on this machine. */
+/** Returns the server of PGHOST. Accepts only a socket folder, so that the server is local. */
 function givenServer(): Server {
   const folder = process.env["PGHOST"] ?? "";
   if (!isAbsolute(folder)) {
