@@ -71,7 +71,7 @@ function explored(model: Model, members: readonly number[], stepsMax: number): G
   const threads: Threads = {
     positions: operations.map(({ start }) => start),
     cells: [...model.initial],
-    step: remembered(model.unfolding.step, touched),
+    step: model.unfolding.rememberedStep(touched),
     hasEnded: (position) => position === ended,
   };
   const graph = explore(threads, stepsMax);
@@ -84,7 +84,7 @@ function answersIn({ properties, cells, unfolding }: Model, graph: Graph): reado
   return properties.map((property) => {
     const reads = cells.map(() => false);
     const ask = remembered(
-      (_, values, touch) => (unfolding.ask(property, values, touch) === true ? 1 : 0),
+      (_, values, touch) => (unfolding.ask(property, values, touch) ? 1 : 0),
       reads,
     );
     const answers = new Uint8Array(graph.nodes);

@@ -50,6 +50,6 @@ function startOf(
   property: Property,
 ): { readonly cells: readonly number[]; readonly holds: boolean } {
   const cells = new Set<number>();
-  const holds = unfolding.ask(property, initial, (cell) => cells.add(cell)) === true;
+  const holds = unfolding.ask(property, initial, (cell) => cells.add(cell));
   return { cells: [...cells], holds };
 }

@@ -53,7 +53,7 @@ export function simulate(model: Model, order: readonly number[]): Simulation {
 
   function judge(): string[] {
     return properties.flatMap((property, at) => {
-      const answer = unfolding.ask(property, cells, () => {}) === true;
+      const answer = unfolding.ask(property, cells, () => {});
       holds[at]?.push(answer);
       return answer ? [property.name] : [];
     });

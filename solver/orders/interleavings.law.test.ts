@@ -20,10 +20,7 @@ type Instruction = {
 };
 
 const instruction: fc.Arbitrary<Instruction> = fc.record({
-  waitsFor: fc.option(fc.tuple(fc.nat({ max: 1 }), fc.nat({ max: 2 })), {
-    nil: undefined,
-    freq: 4,
-  }),
+  waitsFor: fc.oneof(fc.constant(undefined), fc.tuple(fc.nat({ max: 1 }), fc.nat({ max: 2 }))),
   reads: fc.nat({ max: 1 }),
   adds: fc.nat({ max: 2 }),
   writes: fc.option(fc.nat({ max: 1 }), { nil: undefined }),
@@ -84,49 +81,47 @@ type Walk = {
   fewest: readonly [preemptions: number, steps: number] | undefined;
 };
 
+/** A state with the threads told apart, and the state after the step of each thread that can take one. */
+type State = { readonly isBad: boolean; readonly next: ReadonlyMap<number, State> };
+
 type Stand = {
-  readonly positions: readonly number[];
-  readonly cells: Int32Array<ArrayBuffer>;
-  readonly last: number | undefined;
+  readonly last: number;
   readonly preemptions: number;
   readonly steps: number;
   readonly safe: boolean;
 };
 
-/** Every interleaving, one after the other. */
+/** Walks every interleaving, one after the other. */
 function walkAll(threads: Threads, isBad: (cells: Int32Array) => boolean): Walk {
   const walk: Walk = { whole: 0n, safe: 0n, states: new Set(), hasMet: false, fewest: undefined };
-  const visit = (stand: Stand): void => {
-    const { positions, cells, last } = stand;
+  const known = new Map<string, State>();
+  const stateOf = (positions: readonly number[], cells: Int32Array<ArrayBuffer>): State => {
+    const key = `${positions} ${cells}`;
+    const found = known.get(key);
+    if (found !== undefined) return found;
+    const state = { isBad: isBad(cells), next: new Map<number, State>() };
+    known.set(key, state);
     walk.states.add(`${positions.toSorted()} ${cells}`);
-    walk.hasMet ||= positions.some(
-      (position, thread) =>
-        !threads.hasEnded(position) &&
-        threads.positions[positions.indexOf(position)] !== threads.positions[thread],
-    );
-    const bad = isBad(cells);
-    if (bad) note(walk, stand);
-    const safe = stand.safe && !bad;
-    const next = positions.map((position) => stepFrom(threads, position, cells));
-    const enabled = [...next.entries()].flatMap(([thread, step]) =>
-      step ? [{ thread, ...step }] : [],
-    );
-    if (enabled.length === 0) count(walk, safe);
-    const couldGoOn = enabled.some(({ thread }) => thread === last);
-    for (const { thread, moved, after } of enabled) {
-      visit({
-        positions: positions.with(thread, moved),
-        cells: after,
-        last: thread,
-        preemptions: stand.preemptions + (couldGoOn && thread !== last ? 1 : 0),
-        steps: stand.steps + 1,
-        safe,
-      });
+    for (const [thread, position] of positions.entries()) {
+      const step = stepFrom(threads, position, cells);
+      if (step === undefined) continue;
+      walk.hasMet ||= threads.positions[positions.indexOf(position)] !== threads.positions[thread];
+      state.next.set(thread, stateOf(positions.with(thread, step.moved), step.after));
+    }
+    return state;
+  };
+  const visit = (state: State, stand: Stand): void => {
+    if (state.isBad) note(walk, stand);
+    const safe = stand.safe && !state.isBad;
+    if (state.next.size === 0) count(walk, safe);
+    for (const [thread, after] of state.next) {
+      const preemptions =
+        stand.preemptions + Number(thread !== stand.last && state.next.has(stand.last));
+      visit(after, { last: thread, preemptions, steps: stand.steps + 1, safe });
     }
   };
-  const { positions } = threads;
-  const cells = Int32Array.from(threads.cells);
-  visit({ positions, cells, last: undefined, preemptions: 0, steps: 0, safe: true });
+  const start = stateOf(threads.positions, Int32Array.from(threads.cells));
+  visit(start, { last: -1, preemptions: 0, steps: 0, safe: true });
   return walk;
 }
 

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { choose, countPaths, forwardOrder, shuffled, total } from "./count-paths.ts";
 import { fewestPreemptions } from "./fewest-preemptions.ts";
 import { cellsIn, explore, type Threads } from "./interleavings.ts";
-import { pairTable } from "./pair-table.ts";
+import { childOf, emptyTrie, entryAt, root, setEntry, unset } from "./trie.ts";
 import { componentOf, numberOfVector, vectorTable } from "./vector-table.ts";
 
 /** Threads that each read a counter and then write what they read and one more. */
@@ -84,11 +84,13 @@ test("a table of vectors gives each vector one number, through growing", () => {
   expect([0, 1, 2].map((at) => componentOf(table, 5, at))).toEqual([5, -5, 25]);
 });
 
-test("a table of pairs keeps its numbers while it grows", () => {
-  const numberOf = pairTable();
+test("a trie keeps its entries while it grows", () => {
+  const trie = emptyTrie();
   const seeds = Array.from({ length: 5000 }, (_, seed) => seed);
-  const numbers = () => seeds.map((seed) => numberOf((seed % 70) - 35, Math.floor(seed / 70)));
-  expect([numbers(), numbers()]).toEqual([seeds, seeds]);
+  const nodeOf = (seed: number) =>
+    childOf(trie, childOf(trie, root, (seed % 70) - 35), Math.floor(seed / 70));
+  for (const seed of seeds) setEntry(trie, nodeOf(seed), seed);
+  expect([...seeds, 5000].map((seed) => entryAt(trie, nodeOf(seed)))).toEqual([...seeds, unset]);
 });
 
 test("a state that ways of several lengths lead to is one node", () => {

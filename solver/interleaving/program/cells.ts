@@ -61,7 +61,7 @@ function sharedCell(cell: Cell, exported: Exported, types: ValueTypes): SharedCe
   const numbers = new Map<string, number>();
   // Encoding a value as JSON costs more than most steps, so look it up by its structure first.
   const formOf = formsOf();
-  const byForm: (number | undefined)[] = [];
+  const byForm = new Map<number, number>();
   const values: Value[] = [];
   const heldAs = (number: number): Value => {
     const value = values[number];
@@ -76,7 +76,7 @@ function sharedCell(cell: Cell, exported: Exported, types: ValueTypes): SharedCe
     valueOf: heldAs,
     numberOf: (value) => {
       const form = formOf(value);
-      const numbered = form === undefined ? undefined : byForm[form];
+      const numbered = form === undefined ? undefined : byForm.get(form);
       if (numbered !== undefined) return numbered;
       const json = valueJson(value, holds, types);
       if (!json.ok) {
@@ -90,7 +90,7 @@ function sharedCell(cell: Cell, exported: Exported, types: ValueTypes): SharedCe
         numbers.set(json.text, number);
         values.push(value);
       }
-      if (form !== undefined) byForm[form] = number;
+      if (form !== undefined) byForm.set(form, number);
       return number;
     },
     shown: (number) => shownJson(heldAs(number), holds, types),

@@ -1,6 +1,6 @@
 import { isData } from "../../bosatsu/evaluate/data.ts";
 import type { Data, Value } from "../../bosatsu/tree/value.ts";
-import { pairTable } from "../../orders/pair-table.ts";
+import { childOf, emptyTrie, root } from "../../orders/trie.ts";
 
 /**
  * Returns a function that numbers values of one type by their structure: equal numbers mean equal values. It
@@ -8,10 +8,9 @@ import { pairTable } from "../../orders/pair-table.ts";
  * has.
  */
 export function formsOf(): (value: Value) => number | undefined {
-  /** Numbers a prefix of a value's parts by the shorter prefix and the last part. */
-  const extended = pairTable();
+  /** A value's number is the node that its parts lead to, in preorder. */
+  const trie = emptyTrie();
   const simple = new Map<Value, number>();
-  const open: Value[] = [];
 
   /** Returns an even number for a constructor and an odd one for a primitive value. */
   function partOf(value: Value): number | undefined {
@@ -27,14 +26,13 @@ export function formsOf(): (value: Value) => number | undefined {
   }
 
   return (whole) => {
-    open.length = 0;
-    open.push(whole);
-    let form = -1;
+    const open = [whole];
+    let form = root;
     for (let value = open.pop(); value !== undefined; value = open.pop()) {
       const part = partOf(value);
       if (part === undefined) return undefined;
       if (isData(value)) openFields(value, open);
-      form = extended(form, part);
+      form = childOf(trie, form, part);
     }
     return form;
   };

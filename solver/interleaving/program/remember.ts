@@ -1,13 +1,15 @@
 import { append, growingInts } from "../../orders/growing-ints.ts";
 import { numberAt } from "../../orders/numbers.ts";
-import { pairTable } from "../../orders/pair-table.ts";
-import type { Touch } from "./unfold.ts";
+import { childOf, emptyTrie, entryAt, root, setEntry, unset } from "../../orders/trie.ts";
 
-/** Runs one atomic piece of a program from a position: changes `cells` and returns a number. */
-type Run = (from: number, cells: Int32Array, touch: Touch) => number;
+/** Reports an access to a cell, with the number of the value. */
+export type Touch = (cell: number, how: "read" | "write", value: number) => void;
+
+/** Runs the atomic action numbered `action`: changes `cells` and returns a number. */
+type Run = (action: number, cells: Int32Array, touch: Touch) => number;
 
 /**
- * Memoizes `run` by the position and the values that it reads, which are all that it can depend on. Marks in
+ * Memoizes `run` by the action and the values that it reads, which are all that it can depend on. Marks in
  * `touched` every cell that a run reads or writes.
  *
  * The memo is a trie of integers, since millions of small objects would cost more than running again.
@@ -15,29 +17,36 @@ type Run = (from: number, cells: Int32Array, touch: Touch) => number;
 export function remembered(
   run: Run,
   touched: boolean[],
-): (from: number, cells: Int32Array) => number {
-  /** Numbers a node by its parent and the value read there, and a root by its position. */
-  const nodeOf = pairTable();
-  /** By node: the cell that is read next, or `~at` for the outcome at that offset. */
-  const next: number[] = [];
+): (action: number, cells: Int32Array) => number {
+  /** By action and values read: the cell that is read next, or `~at` for the outcome at that offset. */
+  const trie = emptyTrie();
   /** An outcome is the result, the number of writes, then the cell and value of each write. */
   const outcomes = growingInts();
+  // Offset 0 stays unused, since ~0 is `unset`.
+  append(outcomes, 0);
 
-  function learn(from: number, cells: Int32Array): number {
-    let node = nodeOf(~from, 0);
+  /** By cell: the offset of the last outcome whose run touched it, and of the last whose run wrote it. */
+  const touchedIn = new Int32Array(touched.length);
+  const writtenIn = new Int32Array(touched.length);
+
+  function learn(action: number, cells: Int32Array): number {
+    const at = outcomes.size;
+    let node = childOf(trie, root, action);
     const written: number[] = [];
-    const known: number[] = [];
-    const result = run(from, cells, (cell, how, value) => {
-      touched[cell] = true;
-      if (how === "write" && !written.includes(cell)) written.push(cell);
+    const result = run(action, cells, (cell, how, value) => {
+      if (how === "write" && writtenIn[cell] !== at) {
+        writtenIn[cell] = at;
+        written.push(cell);
+      }
       // The run's earlier reads determine the value of a cell that it has touched already.
-      if (known.includes(cell)) return;
-      known.push(cell);
-      if (how === "write") return;
-      next[node] = cell;
-      node = nodeOf(node, value);
+      if (how === "read" && touchedIn[cell] !== at) {
+        setEntry(trie, node, cell);
+        node = childOf(trie, node, value);
+      }
+      touchedIn[cell] = at;
+      touched[cell] = true;
     });
-    next[node] = ~outcomes.size;
+    setEntry(trie, node, ~at);
     append(outcomes, result);
     append(outcomes, written.length);
     for (const cell of written) {
@@ -47,13 +56,13 @@ export function remembered(
     return result;
   }
 
-  return (from, cells) => {
-    let node = nodeOf(~from, 0);
-    for (let cell = next[node]; cell !== undefined; cell = next[node]) {
+  return (action, cells) => {
+    let node = childOf(trie, root, action);
+    for (let cell = entryAt(trie, node); cell !== unset; cell = entryAt(trie, node)) {
       if (cell < 0) return replay(outcomes.values, ~cell, cells);
-      node = nodeOf(node, numberAt(cells, cell));
+      node = childOf(trie, node, numberAt(cells, cell));
     }
-    return learn(from, cells);
+    return learn(action, cells);
   };
 }
 

@@ -63,7 +63,7 @@ function describe(value: Value, into: Description): boolean {
       return value.every((each: Value) => describe(each, into));
     }
     default:
-      parts.push(`${typeof value} ${JSON.stringify(String(value))}`);
+      parts.push(`${typeof value} ${Object.is(value, -0) ? "-0" : JSON.stringify(String(value))}`);
       return true;
   }
 }

@@ -2,10 +2,20 @@ import type { Evaluation } from "../../bosatsu/evaluate/evaluate.ts";
 import type { Place } from "../../bosatsu/tree/source.ts";
 import { type Fn, unit, type Value } from "../../bosatsu/tree/value.ts";
 import { blocked } from "../../orders/interleavings.ts";
+import {
+  childOf,
+  emptyTrie,
+  entryAt,
+  root,
+  setEntry,
+  type Trie,
+  unset,
+} from "../../orders/trie.ts";
 import { type Action, asAction } from "../../program/actions.ts";
 import { sourceFault } from "../../program/fault.ts";
 import type { SharedCell } from "./cells.ts";
 import type { Property } from "./properties.ts";
+import { remembered, type Touch } from "./remember.ts";
 import { sameValues } from "./same-value.ts";
 
 /**
@@ -20,48 +30,45 @@ export type Unfolding = {
    * position, or `blocked` when the program has to wait.
    */
   readonly step: (position: number, cells: Int32Array, touch: Touch) => number;
+  /** Returns a memoized `step`, which marks in `touched` the cells that it reads or writes. */
+  readonly rememberedStep: (touched: boolean[]) => (position: number, cells: Int32Array) => number;
   /** Evaluates a property, which may only read. */
-  readonly ask: (question: Question, cells: Int32Array, touch: Touch) => Value;
+  readonly ask: (question: Question, cells: Int32Array, touch: Touch) => boolean;
 };
-
-export type Touch = (cell: number, how: "read" | "write", value: number) => void;
 
 /** The position of every program that has come to its end. */
 export const ended = 0;
 
 type Question = Pick<Property, "holds" | "name" | "place">;
 
-/** The continuation of an action: a stack of functions that take its result, and of pending commits. */
-type Rest = { readonly next: Fn | "commit"; readonly below: Rest } | undefined;
-
-/** Where a program stands: before an access, at the end of a transaction, or at its own end. */
-type Settled =
-  | {
-      readonly tag: "access";
-      readonly action: Exclude<Action, { readonly tag: "pure" | "bind" }>;
-      readonly rest: Rest;
-    }
-  | { readonly tag: "commit"; readonly value: Value; readonly rest: Rest }
-  | { readonly tag: "end"; readonly value: Value };
-
 export function unfold(cells: readonly SharedCell[], evaluation: Evaluation): Unfolding {
   const all: Unfolded = {
     cells,
     numbers: new Map(cells.map(({ cell }, number) => [cell, number])),
-    call: (fn, argument) => evaluation.call(fn, argument),
+    call: evaluation.call,
     stops: [undefined],
     positions: new Map(),
+    actions: new Map(),
+    results: [],
+    resultNumbers: new Map(),
+    successors: emptyTrie(),
     same: sameValues(),
   };
+  const act = (position: number, state: Int32Array, touch: Touch): number => {
+    const { action, place } = stopAt(all, position);
+    const result = perform(all, action, { state, touch, place, property: undefined });
+    return result === undefined ? blocked : resultNumber(all, result);
+  };
   return {
-    start: (program, place) => positionAt(all, settle(all, asAction(program), undefined), place),
-    step: (position, state, touch) => {
-      const stop = all.stops[position];
-      if (stop === undefined) throw new Error(`there is no step at position ${position}`);
-      const after = stepped(all, stop, state, touch);
-      return after === undefined ? blocked : positionAt(all, after, stop.place);
+    start: (program, place) => positionBefore(all, asAction(program), undefined, place),
+    step: (position, state, touch) => positionAfter(all, position, act(position, state, touch)),
+    rememberedStep: (touched) => {
+      const recall = remembered(act, touched);
+      return (position, state) =>
+        positionAfter(all, position, recall(stopAt(all, position).actsAs, state));
     },
-    ask: (question, state, touch) => answered(all, question, state, touch),
+    ask: ({ holds, name, place }, state, touch) =>
+      perform(all, asAction(holds), { state, touch, place, property: name }) === true,
   };
 }
 
@@ -69,76 +76,94 @@ export function unfold(cells: readonly SharedCell[], evaluation: Evaluation): Un
 type Unfolded = {
   readonly cells: readonly SharedCell[];
   readonly numbers: ReadonlyMap<SharedCell["cell"], number>;
-  readonly call: (fn: Fn, argument: Value) => Value;
-  /** By position: the next access; `undefined` for `ended`. */
+  readonly call: Evaluation["call"];
+  /** By position; `undefined` for `ended`. */
   readonly stops: (Stop | undefined)[];
-  /** Positions by their `keyOf`. */
+  /** Positions by the key of their action and continuation, and the first position by that of its action. */
   readonly positions: Map<string, number>;
+  readonly actions: Map<string, number>;
+  /** The values that actions have returned, by number, and their numbers. */
+  readonly results: Value[];
+  readonly resultNumbers: Map<Value, number>;
+  /** By position and the number of its action's result: the next position. */
+  readonly successors: Trie;
   readonly same: (value: Value) => string;
 };
 
-type Access = Extract<Settled, { readonly tag: "access" }>;
+/** A continuation: the stack of functions that take an action's result. */
+type Rest = { readonly next: Fn; readonly below: Rest } | undefined;
 
-type Stop = { readonly settled: Access; readonly place: Place };
+/** A program before an atomic action: an access or a transaction. */
+type Stop = {
+  readonly action: Action;
+  readonly rest: Rest;
+  readonly place: Place;
+  /** The first position with an equal action. They share their runs, whatever their continuations. */
+  readonly actsAs: number;
+};
 
-function cellAt({ cells }: Unfolded, number: number): SharedCell {
-  const cell = cells[number];
-  if (cell === undefined) throw new Error(`there is no cell ${number}`);
-  return cell;
+function stopAt({ stops }: Unfolded, position: number): Stop {
+  const stop = stops[position];
+  if (stop === undefined) throw new Error(`there is no step at position ${position}`);
+  return stop;
 }
 
-/** Runs pure code up to the next access, commit or end. */
-function settle({ call }: Unfolded, action: Action, below: Rest): Settled {
-  let current = action;
+function resultNumber({ results, resultNumbers }: Unfolded, result: Value): number {
+  // A Map takes -0 for 0, but a program can distinguish them.
+  if (Object.is(result, -0)) return results.push(result) - 1;
+  const known = resultNumbers.get(result);
+  if (known !== undefined) return known;
+  resultNumbers.set(result, results.length);
+  return results.push(result) - 1;
+}
+
+/** Returns the position that follows when the action at `position` returns the result of that number. */
+function positionAfter(all: Unfolded, position: number, result: number): number {
+  if (result === blocked) return blocked;
+  const { rest, place } = stopAt(all, position);
+  if (rest === undefined) return ended;
+  const { successors } = all;
+  const node = childOf(successors, childOf(successors, root, position), result);
+  if (entryAt(successors, node) === unset) {
+    const program = asAction(all.call(rest.next, all.results[result] ?? unit));
+    setEntry(successors, node, positionBefore(all, program, rest.below, place));
+  }
+  return entryAt(successors, node);
+}
+
+/** Runs a program's pure code, and returns the position before its next atomic action. */
+function positionBefore(all: Unfolded, program: Action, below: Rest, place: Place): number {
+  let action = program;
   let rest = below;
-  for (;;) {
-    switch (current.tag) {
-      case "bind":
-        rest = { next: current.next, below: rest };
-        current = current.first;
-        break;
-      case "pure":
-        if (rest === undefined) return { tag: "end", value: current.value };
-        if (rest.next === "commit")
-          return { tag: "commit", value: current.value, rest: rest.below };
-        current = asAction(call(rest.next, current.value));
-        rest = rest.below;
-        break;
-      default:
-        return { tag: "access", action: current, rest };
+  while (action.tag === "bind" || action.tag === "pure") {
+    if (action.tag === "bind") {
+      rest = { next: action.next, below: rest };
+      action = action.first;
+    } else {
+      if (rest === undefined) return ended;
+      action = asAction(all.call(rest.next, action.value));
+      rest = rest.below;
     }
   }
-}
-
-function resume(all: Unfolded, value: Value, rest: Rest): Settled {
-  return settle(all, { opaque: "IO", tag: "pure", value }, rest);
-}
-
-/** Returns the position of a program between two steps, and adds it if it is new. */
-function positionAt(all: Unfolded, settled: Settled, place: Place): number {
-  if (settled.tag === "end") return ended;
-  if (settled.tag === "commit") throw new Error("a transaction ends that nobody began");
-  const key = keyOf(all, settled);
-  const known = key === undefined ? undefined : all.positions.get(key);
-  if (known !== undefined) return known;
-  all.stops.push({ settled, place });
-  const position = all.stops.length - 1;
-  if (key !== undefined) all.positions.set(key, position);
-  return position;
+  return positionOf(all, action, rest, place);
 }
 
 /**
- * Returns a key made of the next access and the continuation, so a value that was read and is no longer needed
- * does not count. Equivalent programs may get different keys, which costs states but is sound.
+ * Finds or adds a position by its action and continuation, so a value that was read and is no longer needed
+ * does not count. Equivalent programs may get different positions, which costs states but is sound.
  */
-function keyOf(all: Unfolded, { action, rest }: Access): string | undefined {
-  const parts = partsOf(all, action);
-  if (parts === undefined) return undefined;
-  for (let left = rest; left !== undefined; left = left.below) {
-    if (left.next === "commit") return undefined;
-    parts.push(all.same(left.next));
-  }
-  return parts.join(", ");
+function positionOf(all: Unfolded, action: Action, rest: Rest, place: Place): number {
+  const fresh = all.stops.length;
+  const actionKey = partsOf(all, action)?.join(", ") ?? `unshared ${fresh}`;
+  const actsAs = all.actions.get(actionKey) ?? fresh;
+  let key = String(actsAs);
+  for (let left = rest; left !== undefined; left = left.below) key += `, ${all.same(left.next)}`;
+  const known = all.positions.get(key);
+  if (known !== undefined) return known;
+  all.actions.set(actionKey, actsAs);
+  all.positions.set(key, fresh);
+  all.stops.push({ action, rest, place, actsAs });
+  return fresh;
 }
 
 /** Returns texts that are equal for equal actions; none for an action on a cell that nobody shares. */
@@ -160,85 +185,57 @@ function partsOf(all: Unfolded, action: Action): string[] | undefined {
   return parts;
 }
 
-/** Runs one access or one whole transaction. Returns `undefined` when it has to wait. */
-function stepped(
-  all: Unfolded,
-  { settled, place }: Stop,
-  state: Int32Array,
-  touch: Touch,
-): Settled | undefined {
-  let transactions = 0;
-  let current: Settled | undefined = settled;
-  do {
-    if (current.tag === "end") throw new Error("a transaction does not come to its end");
-    if (current.tag === "commit") {
-      transactions -= 1;
-      current = resume(all, current.value, current.rest);
-    } else if (current.action.tag === "transaction") {
-      transactions += 1;
-      current = opened(all, current.action, current.rest);
-    } else {
-      current = accessed(all, current, { state, touch, place });
-    }
-  } while (transactions > 0 && current !== undefined);
-  return current;
-}
-
-/** Evaluates a property. Throws a `FaultError` when it writes or waits. */
-function answered(
-  all: Unfolded,
-  { holds, name, place }: Question,
-  state: Int32Array,
-  touch: Touch,
-): Value {
-  let current: Settled | undefined = settle(all, asAction(holds), undefined);
-  while (current !== undefined && current.tag !== "end") {
-    if (current.tag === "commit") {
-      current = resume(all, current.value, current.rest);
-    } else if (current.action.tag === "transaction") {
-      current = opened(all, current.action, current.rest);
-    } else if (current.action.tag === "read") {
-      current = accessed(all, current, { state, touch, place });
-    } else {
-      const found = current.action.tag === "await" ? "an await" : "a write";
-      throw sourceFault(place, `The property "${name}" does not only read: it has ${found}.`);
-    }
-  }
-  if (current === undefined) throw new Error(`the property "${name}" waits`);
-  return current.value;
-}
-
-type Transaction = Extract<Action, { readonly tag: "transaction" }>;
-
-function opened(all: Unfolded, { program }: Transaction, rest: Rest): Settled {
-  return settle(all, program, { next: "commit", below: rest });
-}
-
 type Surroundings = {
   readonly state: Int32Array;
   readonly touch: Touch;
   readonly place: Place;
+  /** The name of the property that is evaluated, which may only read. */
+  readonly property: string | undefined;
 };
 
-/** Reads or writes, then runs up to the next access. Returns `undefined` when it has to wait. */
-function accessed(
-  all: Unfolded,
-  { action, rest }: Access,
-  { state, touch, place }: Surroundings,
-): Settled | undefined {
-  if (action.tag === "transaction") throw new Error("a transaction is no access");
-  const cell = numberOf(all, action.cell, place);
-  if (action.tag === "write") {
-    const value = cellAt(all, cell).numberOf(action.value);
-    touch(cell, "write", value);
-    state[cell] = value;
-    return resume(all, unit, rest);
+/** Runs a whole program atomically, and returns its result, or `undefined` when it has to wait. */
+function perform(all: Unfolded, program: Action, surroundings: Surroundings): Value | undefined {
+  let action = program;
+  let rest: Rest;
+  for (;;) {
+    if (action.tag === "bind") {
+      rest = { next: action.next, below: rest };
+      action = action.first;
+    } else if (action.tag === "transaction") {
+      action = action.program;
+    } else {
+      const result = resultOf(all, action, surroundings);
+      if (result === undefined || rest === undefined) return result;
+      action = asAction(all.call(rest.next, result));
+      rest = rest.below;
+    }
   }
-  const value = state[cell] ?? 0;
-  touch(cell, "read", value);
-  const held = cellAt(all, cell).valueOf(value);
-  if (action.tag === "await" && all.call(action.ready, held) !== true) return undefined;
-  return resume(all, held, rest);
+}
+
+/** Runs an action that has no parts. Throws a `FaultError` when a property writes or waits. */
+function resultOf(
+  all: Unfolded,
+  action: Exclude<Action, { readonly tag: "bind" | "transaction" }>,
+  { state, touch, place, property }: Surroundings,
+): Value | undefined {
+  if (action.tag === "pure") return action.value;
+  if (property !== undefined && action.tag !== "read") {
+    const found = action.tag === "await" ? "an await" : "a write";
+    throw sourceFault(place, `The property "${property}" does not only read: it has ${found}.`);
+  }
+  const number = numberOf(all, action.cell, place);
+  const cell = all.cells[number];
+  if (cell === undefined) throw new Error(`there is no cell ${number}`);
+  if (action.tag === "write") {
+    const value = cell.numberOf(action.value);
+    touch(number, "write", value);
+    state[number] = value;
+    return unit;
+  }
+  const value = state[number] ?? 0;
+  touch(number, "read", value);
+  const held = cell.valueOf(value);
+  return action.tag === "await" && all.call(action.ready, held) !== true ? undefined : held;
 }
 
 function numberOf({ numbers }: Unfolded, cell: SharedCell["cell"], place: Place): number {
