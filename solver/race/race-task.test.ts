@@ -36,30 +36,33 @@ test("a file that is no race: exit 2, its line, and no result", () => {
   expect(existsSync(join(folder, "none.json"))).toBe(false);
 });
 
-test.for(["SIGTERM", "SIGKILL"] as const)("%s leaves no server behind", async (signal) => {
-  const temporary = mkdtempSync(join(tmpdir(), "race-"));
-  // One waits for a lock, and is held, while the other one sleeps.
-  writeFileSync(
-    join(folder, "slow.sql"),
-    `-- setup
+test.concurrent.for(["SIGTERM", "SIGKILL"] as const)(
+  "%s leaves no server behind",
+  async (signal, { expect }) => {
+    const temporary = mkdtempSync(join(tmpdir(), "race-"));
+    // One waits for a lock, and is held, while the other one sleeps.
+    writeFileSync(
+      join(folder, `${signal}.sql`),
+      `-- setup
     create table t (n int); insert into t values (1);
     -- transaction a
     begin; update t set n = 2; select pg_sleep(1000); commit;
     -- transaction b
     update t set n = 3;`,
-  );
-  const child = spawn(process.execPath, [main, "race", "slow.sql"], {
-    cwd: folder,
-    env: { ...process.env, TMPDIR: temporary },
-    stdio: "ignore",
-  });
-  const ended = once(child, "exit");
-  const isThere = () => readdirSync(temporary).length > 0;
-  await expect.poll(isThere, { timeout: 60_000 }).toBe(true);
-  await new Promise((resolve) => setTimeout(resolve, 3000));
-  child.kill(signal);
-  await ended;
-  // A server kills those of its processes that are held after some seconds.
-  await expect.poll(isThere, { timeout: 60_000 }).toBe(false);
-  rmSync(temporary, { recursive: true });
-});
+    );
+    const child = spawn(process.execPath, [main, "race", `${signal}.sql`], {
+      cwd: folder,
+      env: { ...process.env, TMPDIR: temporary },
+      stdio: "ignore",
+    });
+    const ended = once(child, "exit");
+    const isThere = () => readdirSync(temporary).length > 0;
+    await expect.poll(isThere, { timeout: 60_000 }).toBe(true);
+    await new Promise((resolve) => setTimeout(resolve, 3000));
+    child.kill(signal);
+    await ended;
+    // A server kills those of its processes that are held after some seconds.
+    await expect.poll(isThere, { timeout: 60_000 }).toBe(false);
+    rmSync(temporary, { recursive: true });
+  },
+);

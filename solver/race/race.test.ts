@@ -32,6 +32,15 @@ function race(
   return raceFile(folder, parsed.file, { source, levels: all, runsMax: 2000, ...options });
 }
 
+const raced = new Map<string, Promise<Race>>();
+
+/** Races a demo at all levels, once for all tests that compare with it. */
+function raceDemo(name: string): Promise<Race> {
+  const found = raced.get(name) ?? race(demo(name));
+  raced.set(name, found);
+  return found;
+}
+
 /** `22 broken: ok, ok; 2: ok, ok` */
 function summary({ outcomes, undecided }: RaceLevel): string {
   const ends = outcomes.map((outcome) => {
@@ -73,7 +82,7 @@ const cases = {
 test.for(Object.entries(cases))(
   "%s, and the same bytes as from running each",
   async ([name, ends]) => {
-    const found = await race(demo(name));
+    const found = await raceDemo(name);
     expect(found.levels.map(summary)).toEqual(ends);
     expect(encodeRace(found)).toBe(encodeRace(await race(demo(name), { isEach: true })));
   },
@@ -289,7 +298,7 @@ test.skipIf(versions.length === 0)(
       try {
         for (const name of ["last-ticket", "transfer", "voucher-key"]) {
           const there = await race(demo(name), {}, older);
-          expect(encodeRace(there)).toBe(encodeRace(await race(demo(name))));
+          expect(encodeRace(there)).toBe(encodeRace(await raceDemo(name)));
         }
       } finally {
         await older.stop();

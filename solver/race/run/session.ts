@@ -91,7 +91,10 @@ export async function inDatabase<Result>(
   const database = `yichus_race_${made}`;
   const admin = await connect({ host, database: "postgres" });
   try {
-    await admin.query(`create database ${database} template template0`);
+    // From version 15 on, the default strategy logs every block and takes twice the time.
+    const { rows } = await admin.query<{ server_version_num: string }>("show server_version_num");
+    const strategy = Number(rows[0]?.server_version_num) >= 150_000 ? "strategy file_copy" : "";
+    await admin.query(`create database ${database} template template0 ${strategy}`);
     try {
       return await work({ host, database });
     } finally {
