@@ -3,7 +3,7 @@ import { serverWords } from "./report/database-words.ts";
 import type { Database } from "./store/database.ts";
 import type { Ledger, Result, Where } from "./types.ts";
 
-/** What is behind a ledger that was opened: for the functions of the door alone. */
+/** The database behind each open ledger, hidden from the library's callers. */
 const databases = new WeakMap<Ledger, Database>();
 
 /** Remembers the database of a ledger. */
@@ -11,7 +11,7 @@ export function keep(ledger: Ledger, database: Database): void {
   databases.set(ledger, database);
 }
 
-/** Does something with the database of a ledger. */
+/** Runs `work` on the database of an open ledger. */
 export function on<Value>(
   ledger: Ledger,
   work: (database: Database) => Promise<Result<Value>>,
@@ -21,7 +21,7 @@ export function on<Value>(
   return answer(undefined, () => work(database));
 }
 
-/** What a server has against it is a problem; anything else is thrown. */
+/** Runs `work`, and returns a known server error as a problem. Other errors are thrown. */
 export async function answer<Value>(
   where: Where | undefined,
   work: () => Promise<Result<Value>>,
@@ -35,12 +35,11 @@ export async function answer<Value>(
   }
 }
 
-/** An address may hold a password, so it is not said again. */
+/** Returns the folder for a problem's `place`. A server address is left out: it may hold a password. */
 export function placeOf(where: Where): string | null {
   return "folder" in where ? where.folder : null;
 }
 
-/** A problem as an answer. */
 export function failed(code: string, message: string, place: string | null = null): Result<never> {
   return refused({ code, message, place });
 }

@@ -13,10 +13,10 @@ import { balances, feed, log, paid, settleUp, why } from "./commands/tables/read
 import type { LedgerNeeds } from "./commands/world.ts";
 import self from "./package.json" with { type: "json" };
 
-// What each command takes, reads and writes is in `commands/tables/`; what it does is in `commands/`, and is
-// loaded when it is asked for. Those that a page cannot have are in `shell-commands.ts`.
+// `commands/tables/` declares each command's flags and files. Its code is in `commands/` and loads on demand.
+// Commands that need a shell are in `shell-commands.ts`.
 
-/** What the program `evenly` can be asked, in a shell and on a page. */
+/** The commands of `evenly` that run both in a shell and on a page. */
 export const evenly: Program<LedgerNeeds> = {
   name: "evenly",
   version: self.version,

@@ -5,8 +5,8 @@ import { foreignWords } from "./report/relay-text.ts";
 import type { Handed, Ledger, Result } from "./types.ts";
 
 /**
- * Hands what was recorded to a consumer of yours, in order and from where it stopped, and answers with how many
- * events that were. At least once: when `handle` throws, the same come again.
+ * Passes recorded events to your consumer, in order and from where it last stopped, and returns their number.
+ * Delivery is at least once: if `handle` throws, the same events come again.
  *
  *     await handOver(ledger, { consumer: "mail" }, async (events) => {
  *       for (const { id, type, payload } of events) await send(id, type, payload);

@@ -8,8 +8,8 @@ import { openPglite } from "./store/pglite.ts";
 export type { EngineFiles } from "./store/pglite.ts";
 
 /**
- * What the commands of `evenly` need where there is neither a server nor a disk: each ledger is a new one in
- * memory. `load` gives what the engine starts from; in Node it finds that itself.
+ * Returns the commands' environment for a page, where every ledger is new and in memory. `load` supplies
+ * PGlite's files; under Node it may return undefined.
  */
 export function inPage(load: () => Promise<EngineFiles | undefined>): LedgerNeeds {
   return {

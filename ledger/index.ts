@@ -31,8 +31,7 @@ import type {
   Verified,
 } from "./types.ts";
 
-// The door of evenly for other programs. It keeps nothing, reads no clock and no disk: a ledger is where `open`
-// is told, and moments come in as texts.
+// The library interface of evenly. The caller supplies the ledger's location and all timestamps.
 
 // biome-ignore lint/performance/noBarrelFile: this file is what others import, and all that they may.
 export { handOver } from "./handed.ts";
@@ -54,7 +53,7 @@ export {
 export type * from "./types.ts";
 
 /**
- * Gives the value of an answer, and throws the message of a problem.
+ * Returns a result's value, or throws its problem's message.
  *
  *     const ledger = orThrow(await open({ folder: "trip" }));
  */
@@ -76,7 +75,7 @@ export function readEvents(text: string): Result<Required<Facts>> {
 }
 
 /**
- * Writes down what happened. What is refused stops nothing after it. Balances move when it is delivered.
+ * Records events. A refused event does not stop later ones. Balances move on `deliver`.
  *
  *     await record(ledger, {
  *       groups: [{ id: flat, name: "Flat", members: [{ id: ann, name: "Ann" }] }],
@@ -85,7 +84,7 @@ export function readEvents(text: string): Result<Required<Facts>> {
  */
 export function record(ledger: Ledger, facts: Facts): Promise<Result<readonly Recorded[]>> {
   return on(ledger, async (database) => {
-    // Through the text of a file, so that what a caller without types gives is checked in the same way.
+    // Encode and decode as a file, so that input from untyped callers gets the same validation.
     const { groups = [], events = [] } = facts;
     const text = JSON.stringify({ schema: "evenly.events/2", groups, events }, withMinorUnits);
     const checked = decodeEvents(text);
@@ -128,7 +127,7 @@ export function deliver(ledger: Ledger, { at, seed }: Stamp): Promise<Result<Del
 }
 
 /**
- * Tells what each group owes its members now, or at the end of a day.
+ * Returns what each group owes its members now, or at the end of a day.
  *
  *     const owed = await balances(ledger, { asOf: "2026-10-31" });
  *     if (owed.ok) for (const { name, text } of owed.value) console.log(name, text); // Ann 6.00 EUR
@@ -205,7 +204,7 @@ export function verify(ledger: Ledger): Promise<Result<Verified>> {
 }
 
 /**
- * Makes the balances of a group, or of all, again from the postings.
+ * Recomputes the balances of one group, or of all, from the postings.
  *
  *     const rebuilt = await rebuild(ledger);
  *     if (rebuilt.ok) console.log(`${rebuilt.value.changed.length} balances were wrong`);

@@ -9,7 +9,7 @@ import { SQL_STATE, sqlStateOf } from "./store/sql-state.ts";
 import type { Client, Ledger, Result, Where } from "./types.ts";
 
 /**
- * Opens a ledger that is there and leaves it as it is, or a new one in memory.
+ * Opens an existing ledger without migrating it, or a new one in memory.
  *
  *     const opened = await open({ server: "postgres://shop@db.example/ledger" });
  *     if (!opened.ok) throw new Error(opened.problem.message);
@@ -31,8 +31,8 @@ export async function open(where: Where): Promise<Result<Ledger>> {
 }
 
 /**
- * Takes part in a transaction that is under way on a connection of yours: what is told to this ledger is committed
- * with it, or gone with it. The connection stays yours.
+ * Joins the open transaction on your connection: writes to this ledger commit or roll back with it. You keep
+ * ownership of the connection.
  *
  *     await client.query("begin");
  *     orThrow(await add(await join(client), { title: "Toner", amount: "30 EUR", paid: "Asha" }, now()));
@@ -46,8 +46,8 @@ export async function join(client: Client): Promise<Ledger> {
 }
 
 /**
- * Makes a ledger where there is none, or brings one to the newest schema, as its owner. Answers with the names
- * of the migrations that it applied.
+ * Creates a ledger or upgrades it to the newest schema, as its owner. Returns the names of the applied
+ * migrations.
  *
  *     await migrate({ folder: "trip" }); // { ok: true, value: ["0001_journals_and_postings.sql", …] }
  */
@@ -66,7 +66,7 @@ async function openAt(where: Where, use: "read" | "make"): Promise<Result<Databa
     const { openPglite } = await import("./store/pglite.ts");
     return done(await openPglite());
   }
-  // Loaded for those alone that have a disk or a network.
+  // Loaded on demand, because it needs Node.
   const { openPlace } = await import("./commands/open-place.ts");
   const place = "server" in where ? { database: where.server } : { data: where.folder };
   const opened = await openPlace(place, use);

@@ -1,4 +1,4 @@
-/** What can go wrong for reasons outside the program comes back as a value. */
+/** A value, or an expected failure that the caller has to handle. */
 export type Outcome<Value, Problem> =
   | { readonly ok: true; readonly value: Value }
   | { readonly ok: false; readonly problem: Problem };

@@ -4,7 +4,7 @@ import { databaseOn } from "./store/pglite.ts";
 import { startMigrated } from "./store/start-migrated.ts";
 import { ledgerOn } from "./worker.ts";
 
-/** What migrations replaced is cleared away, and the write-ahead log is of things long done. */
+/** Statements that remove dead rows and old write-ahead log from the cluster. */
 const shrinking = [
   "set wal_recycle = off",
   "vacuum full",
@@ -35,7 +35,7 @@ const engine = await startMigrated({
 const ledger = ledgerOn(databaseOn(engine));
 const applied = await ledger.apply(events);
 if (applied.status !== 0) throw new Error(`${file}: ${applied.text}`);
-// The relay has seen the outbox too, and what comes next is the first that is new to it.
+// Advance the relay's checkpoint, so that it reads only the visitor's events.
 await ledger.relay({ at: "2026-10-20T12:00:00.000Z", seed: "start" });
 for (const statement of shrinking) await engine.exec(statement);
 const tar = await engine.dumpDataDir("none");

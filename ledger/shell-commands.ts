@@ -169,7 +169,7 @@ const executeSchedules = command({
     (await import("./commands/execute-schedules.ts")).executeSchedulesCommand(world, given),
 });
 
-/** All that the program can be asked in a shell: what people write first. */
+/** All commands of `evenly` in a shell, with the everyday ones first. */
 export const evenlyInShell: Program<LedgerNeeds> = {
   ...evenly,
   commands: [groups, add, pay, forgive, edit, remove, undo, ...evenly.commands, executeSchedules],

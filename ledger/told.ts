@@ -24,8 +24,8 @@ import { addPeople as addPeopleTo, leave as leaveIn, rename as renameIn } from "
 import { settleGroup } from "./verbs/settle.ts";
 import { explainBalance, readLog } from "./verbs/why.ts";
 
-// What people write down, with names and amounts as they say them: the part of the door that the commands of
-// the same names are made of. Each writes what it says and moves the balances, or does nothing.
+// The library functions behind the everyday commands, taking names and amounts as people type them. Each
+// writes its entry and moves the balances atomically.
 
 /**
  * Makes a group, or adds people to it.
@@ -41,7 +41,7 @@ export function addPeople(
   return on(ledger, (database) => addPeopleTo(database, people, writing));
 }
 
-/** Calls a group otherwise, or a member where one is named. On a server this is for the ledger's owner. */
+/** Renames a group, or a member if one is given. On a server only the ledger's owner may. */
 export function rename(
   ledger: Ledger,
   renaming: Renaming,
@@ -82,7 +82,7 @@ export function pay(ledger: Ledger, paying: Paying, writing: Writing): Promise<R
 }
 
 /**
- * Lets a debt go. No money moves.
+ * Forgives a debt. No money moves.
  *
  *     await forgive(ledger, { creditor: "Asha", debtor: "Mia", amount: "0.17 EUR" }, now());
  */
@@ -130,7 +130,7 @@ export function undo(ledger: Ledger, choice: Choice, writing: Writing): Promise<
   return on(ledger, (database) => undoEntry(database, choice, writing));
 }
 
-/** Tells what happened, the newest first, with the numbers by which entries can be corrected. */
+/** Returns the entries, the newest first, with the numbers by which entries can be corrected. */
 export function log(
   ledger: Ledger,
   of: { readonly group?: string } = {},
@@ -139,7 +139,7 @@ export function log(
 }
 
 /**
- * Tells what a member's balances are made of, one for each currency.
+ * Returns the entries that make up a member's balance in each currency.
  *
  *     for (const { text, parts } of orThrow(await why(ledger, { member: "Asha" }))) console.log(text, parts);
  */

@@ -1,15 +1,15 @@
-// What goes into and comes out of `index.ts`: plain data, which a caller can make, keep and compare.
+// The types of the library interface in `index.ts`.
 
 /** An answer, or why there is none. */
 export type Result<Value> =
   | { readonly ok: true; readonly value: Value }
   | { readonly ok: false; readonly problem: Problem };
 
-/** Something that is not as it should be. Nothing was written because of it. */
+/** A refusal or a finding. A refused call writes nothing. */
 export type Problem = {
   /** For a program, such as `no_ledger` or `version_conflict`. */
   readonly code: string;
-  /** For a person: what it is and, where something can be done, what. */
+  /** For a person: what went wrong, with advice where there is any. */
   readonly message: string;
   /** Where: `$.events[0].total.minor`, the id of an event, a folder. Null when it is about the whole. */
   readonly place: string | null;
@@ -37,7 +37,7 @@ export type Ledger = { readonly close: () => Promise<void> };
 /** An amount in the smallest unit of its currency: 12.34 EUR is `{ currency: "EUR", minor: 1234n }`. */
 export type Money = { readonly currency: string; readonly minor: bigint };
 
-/** A part of an amount that stands beside it, in the same currency. */
+/** A member's part of a total, in the total's currency. */
 export type Part = { readonly member: string; readonly minor: bigint };
 
 /** People who share expenses. Every id is a UUID in lower case, such as `crypto.randomUUID()` makes. */
@@ -47,7 +47,7 @@ export type Group = {
   readonly members: readonly { readonly id: string; readonly name: string }[];
 };
 
-/** Who bears what does not divide: members in turns, or, left out, the same ones every time. */
+/** Who gets the remainder of a split: members in turns, or by default always the same ones. */
 type Turns = { readonly remainder?: "in_turns" | undefined };
 
 /** How a total is shared, to the smallest unit. */
@@ -68,7 +68,7 @@ export type Split =
       readonly adjustments: readonly Part[];
     });
 
-/** An event has an id of its own, so that telling it twice counts once, and the moment it was told. */
+/** The fields of every event. An event that is recorded twice under one id counts once. */
 type Told = { readonly id: string; readonly at: string; readonly group: string };
 
 type Expense = {
@@ -123,18 +123,18 @@ export type Event = Told &
     | { readonly type: "exchange.reversed"; readonly exchange: string }
   );
 
-/** Groups to be known, and what happened in them, in order. */
+/** Groups to declare, and their events in order. */
 export type Facts = { readonly groups?: readonly Group[]; readonly events?: readonly Event[] };
 
-/** What became of an event: `known` was recorded before and says the same. */
+/** The outcome of recording an event. `known`: it was recorded before with the same content. */
 export type Recorded =
   | { readonly event: string; readonly outcome: "recorded" | "known" }
   | { readonly event: string; readonly outcome: "refused"; readonly problem: Problem };
 
-/** The moment at which journals are made, and a text that decides their ids: another one each time. */
+/** The timestamp of new journals, and the seed of their ids. Use a new seed for each call. */
 export type Stamp = { readonly at: string; readonly seed: string };
 
-/** How many events came to what. Those that are parked wait for a person. */
+/** The number of events per outcome. Parked events need a person's attention. */
 export type Delivered = {
   readonly applied: number;
   readonly known: number;
@@ -162,7 +162,7 @@ export type Payment = Money & {
   readonly text: string;
 };
 
-/** What is wrong with a ledger; nothing when it says what it can be computed from. */
+/** The result of `verify`. A sound ledger has no findings. */
 export type Verified = {
   readonly findings: readonly Problem[];
   readonly journals: number;
@@ -180,11 +180,11 @@ export type Rebuilt = {
   }[];
 };
 
-/** When something is written down, under which seed, and how sure it is. */
+/** The timestamp, seed and options of a write. */
 export type Writing = Stamp & {
   /** Nothing is written: the answer says what would be. */
   readonly preview?: boolean;
-  /** A name that fits nobody stands for the nearest one, which the answer tells. */
+  /** Replaces an unknown name by the closest one, and reports that in `guesses`. */
   readonly guess?: boolean;
 };
 
@@ -243,7 +243,7 @@ export type Spending = {
   readonly title: string;
   /** `120.50 EUR` */
   readonly amount: string;
-  /** `Asha`, or with several `Asha=100,Jonas`: who has no amount paid the rest. */
+  /** `Asha`, or with several `Asha=100,Jonas`: payers without an amount paid the rest. */
   readonly paid: string | readonly string[];
   /** `Asha,Jonas`; `Asha=70,Jonas`; `Asha=+5,Jonas`; `Asha=2x,Jonas`; `Asha=60%,Jonas=40%`. All, unless given. */
   readonly for?: string | readonly string[] | undefined;
@@ -259,7 +259,7 @@ export type Paying = {
   readonly date?: string | undefined;
 };
 
-/** What a member no longer wants from another. */
+/** A debt that the creditor forgives. */
 export type Forgiveness = {
   readonly group?: string | undefined;
   readonly creditor: string;
@@ -274,7 +274,7 @@ export type Choice = { readonly group?: string | undefined; readonly entry?: str
 /** People who begin to share expenses, or join those who do. */
 export type People = { readonly group: string; readonly members: readonly string[] };
 
-/** What a group is called from now on, or a member of it where one is named. */
+/** A new name for a group, or for a member if one is given. */
 export type Renaming = {
   readonly group?: string | undefined;
   readonly member?: string | undefined;
@@ -320,6 +320,6 @@ export type Handed = {
   readonly group: string;
   /** Such as `expense.created`. */
   readonly type: string;
-  /** What it says, as it travels: amounts are texts of minor units. */
+  /** The event as JSON, with amounts as strings of minor units. */
   readonly payload: Readonly<Record<string, unknown>>;
 };

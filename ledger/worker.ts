@@ -83,7 +83,7 @@ export type LedgerView = {
 
 /** A ledger in this page or process. Its answers are those of the commands, byte for byte. */
 export type OpenLedger = {
-  /** The text of an events file. A file that is none is answered with status 2 and why. */
+  /** Applies the text of an events file. An invalid file gives status 2 and a message. */
   readonly apply: (events: string) => Promise<LedgerAnswer>;
   /** Declares the groups of an events file and records its events, and leaves them in the outbox. */
   readonly record: (events: string) => Promise<Outcome<readonly Recording[], string>>;
@@ -96,21 +96,21 @@ export type OpenLedger = {
   readonly rebuild: (group?: string) => Promise<LedgerAnswer & { readonly rebuilt: Rebuild }>;
   readonly book: () => Promise<string>;
   readonly feed: (language: "en" | "ja") => Promise<string>;
-  /** Statements of the owner, all or none: how a visitor breaks a ledger. */
+  /** Runs statements as the owner in one transaction, so that a visitor can break the ledger. */
   readonly tamper: (sql: string) => Promise<ConsoleAnswer>;
-  /** The same as the application. */
+  /** Like `tamper`, as the application role. */
   readonly asApplication: (sql: string) => Promise<ConsoleAnswer>;
-  /** One statement of somebody who may only read. Nothing of it stays, settings included. */
+  /** Runs one read-only statement and rolls it back, settings included. */
   readonly query: (sql: string) => Promise<ConsoleAnswer>;
   readonly close: () => Promise<void>;
 };
 
-/** Opens the ledger that a cluster holds, with the tables of this very version: nobody looks for another. */
+/** Opens a cluster that this version built, without checking its migrations. */
 export async function openStored(from: EngineFiles): Promise<OpenLedger> {
   return ledgerOn(await openPglite(from));
 }
 
-/** The ledger of a database that has the tables. */
+/** Wraps a migrated database. */
 export function ledgerOn(database: Database): OpenLedger {
   const stamps = stampsFrom(Date.now, randomBits);
   return {
@@ -198,8 +198,8 @@ function script(
 }
 
 /**
- * Rolled back even when it went well: a SET outlives a transaction only if that is committed. Who the
- * session is, is another matter: an engine with one user does not take that back, so it is said again.
+ * Runs a query and always rolls back, so that no SET survives. PGlite does not roll back the session
+ * authorization, so that is restored explicitly.
  */
 async function glimpse(database: Database, sql: string): Promise<readonly Row[]> {
   const opener = await database.transaction("owner", (session) =>

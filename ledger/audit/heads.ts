@@ -3,7 +3,7 @@ import type { Anchor } from "@receipts/formats/verification.ts";
 import type { Database, Session } from "../store/database.ts";
 import { textOf, textOrNull, wholeOf } from "../store/row.ts";
 
-/** The last journal of every group: what to keep outside of the ledger. */
+/** Reads the last journal of every group, for the caller to store outside the ledger. */
 export function readHeads(database: Database): Promise<Heads> {
   return database.transaction("snapshot", async (session) => {
     const rows = await session.query(`
@@ -23,8 +23,8 @@ export function readHeads(database: Database): Promise<Heads> {
 }
 
 /**
- * Which of these heads the ledger does not have any more: it was cut off before them, or what stands
- * at their place is another journal. That the digests follow from the rows is for `brokenChains`.
+ * Returns the saved heads that the ledger no longer has, because a chain was truncated or rewritten.
+ * `brokenChains` checks that the digests match the rows.
  */
 export async function lostHeads(session: Session, heads: readonly Head[]): Promise<Anchor> {
   const rows = await session.query(

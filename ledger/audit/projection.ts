@@ -1,6 +1,6 @@
 /**
- * What the table of balances must say, computed from the postings. SQL fragments that more than one
- * reader of the whole ledger shares; `scope` is a WHERE clause over `group_id`, or empty for all.
+ * SQL fragments that compute balances from postings, shared by verify and rebuild. `scope` is a WHERE clause
+ * over `group_id`, or empty for all groups.
  */
 
 /** A row for each balance: what its postings add up to. One pass over the postings. */
@@ -11,10 +11,10 @@ export const sumsOf = (scope = ""): string => `
   group by group_id, member_id, currency`;
 
 /**
- * The same with `last_journal_id`, the journal that moved the balance last, as a live append stamps it.
- * Nearly always that is the last one of the group, which is looked up once a group. For the others it is
- * found by going back through the journals of the group, which ends soon, since most of them move most of
- * its members. A posting that has no journal in its group stamps with its own.
+ * Like `sumsOf`, with `last_journal_id`, the journal that moved the balance last, as a live append stamps it.
+ * Nearly always that is the last one of the group, which is looked up once a group. For the others it is found
+ * by going back through the journals of the group, which ends soon, since most of them move most of its
+ * members. A posting that has no journal in its group stamps with its own.
  */
 export const balancesOf = (scope = ""): string => `
   with sums as materialized (${sumsOf(scope)}), moved_by_the_last as (
@@ -68,5 +68,5 @@ export const ROOM = `
   set local parallel_tuple_cost = 0;
   set local jit = off`;
 
-/** The same where more steps of a plan are at work at once, so that together they stay as small. */
+/** A lower memory limit for plans that run more steps at once, so that their total stays the same. */
 export const ROOM_FOR_MANY = "set local work_mem = '24MB'";

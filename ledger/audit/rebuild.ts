@@ -3,10 +3,10 @@ import type { Database, Row, Session } from "../store/database.ts";
 import { onlyRow, textOf, textOrNull, wholeOf, wholeOrNull } from "../store/row.ts";
 import { balancesOf, ROOM } from "./projection.ts";
 
-/** So many groups are locked one by one; for more, nobody writes balances until all are made. */
+/** Up to this many groups are locked individually. Above it, the whole balances table is locked. */
 const GROUPS_LOCKED_MAX = 1000;
 
-/** What the postings add up to and who moved it last, beside what the table says, where they differ. */
+/** Selects the balances whose stored amount or last journal differs from the computed one. */
 const departures = (scope: string): string => `
   with computed as (${balancesOf(scope)}), projected as (
     select group_id, member_id, currency, amount_minor::numeric as amount, last_journal_id
@@ -25,7 +25,7 @@ const departures = (scope: string): string => `
 const knownGroups =
   "(select distinct group_id from journals) union (select group_id from balances)";
 
-/** How many these are, and how many have balances that must change. */
+/** Counts the known groups, and the groups with wrong balances. */
 const counts = `
   with departed as (select distinct group_id from (${departures("")}) as departures)
   select
@@ -37,8 +37,8 @@ const departedGroups = `
   order by 1`;
 
 /**
- * What differs is found once and kept by the server, which then writes it and tells it. It may find it in
- * parallel, which it does in no statement that writes; and nothing goes to the client to come back.
+ * Stores the differences in a temporary table. The server can fill it in parallel, unlike an UPDATE, and the
+ * rows need no trip to the client.
  */
 const keep = (scope: string): string => `
   create temporary table departed on commit drop as ${departures(scope)}`;
@@ -70,14 +70,14 @@ const departedInOrder = `
   order by departed.group_id, departed.member_id, departed.currency collate "C"`;
 
 /**
- * Makes balances again from postings, of one group or of all. Only rows that differ are touched; a
- * second run changes nothing. All are looked at in one snapshot first, in which a journal and the
- * balances that it moved are both there or both not. Then the groups that differ are locked, so that
- * no append can fall between sum and write, looked at again, and healed. Where no balance is left, nothing
- * has to be looked at first.
+ * Recomputes balances from postings, for one group or all. Only rows that differ are written, so a second run
+ * changes nothing.
  *
- * One group takes a pass over all postings, too: its journals would lead to its lines by an index, but not to
- * a line that names the group and stands in no journal of it, which counts here as it counts in `verify`.
+ * Compares all groups in one snapshot first, unless the balances table is empty. Then locks the groups that
+ * differ, so that no append falls between sum and write, compares them again and repairs them.
+ *
+ * Even one group takes a pass over all postings: an index lookup by journal would miss stray postings, which
+ * count here as they do in `verify`.
  */
 export async function rebuildBalances(
   database: Database,
@@ -107,7 +107,7 @@ export async function rebuildBalances(
 type Departed = {
   /** How many groups there are, where they were counted. */
   readonly known?: number;
-  /** Those whose balances must change; `all` when they are more than are locked one by one. */
+  /** The groups with wrong balances, or `all` when there are too many to lock individually. */
   readonly departed: readonly string[] | "all";
 };
 
@@ -145,15 +145,15 @@ async function healGroups(
        from (select g as of_group from unnest($1::uuid[]) as g order by g) as each`,
       [groups],
     );
-    // As the server writes them: a statement that makes a table takes no parameters.
+    // CREATE TABLE AS takes no parameters, so the ids are inlined as the server printed them.
     const listed = locked.map((row) => textOf(row, "group")).join();
     return heal(session, `where group_id = any ('{${listed}}'::uuid[])`);
   });
 }
 
 /**
- * An append that has moved balances is waited for, and one that has not yet waits: what it adds later
- * it adds to the sums made here, which do not hold it.
+ * Repairs all balances under a table lock. It waits for appends that have moved balances; later appends wait
+ * for it, and add to the repaired sums.
  */
 function healAll(database: Database): Promise<ChangedBalance[]> {
   return database.transaction("append", async (session) => {
@@ -162,7 +162,7 @@ function healAll(database: Database): Promise<ChangedBalance[]> {
   });
 }
 
-/** Under the locks nothing can come between what was compared and what is written. */
+/** Repairs the balances in `scope`. The caller holds the locks that keep appends out. */
 async function heal(session: Session, scope: string): Promise<ChangedBalance[]> {
   await session.script(`${ROOM}; ${keep(scope)}; ${removed}; ${changed}; ${added}`);
   return (await session.query(departedInOrder)).map(changedBalance);

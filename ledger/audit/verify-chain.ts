@@ -6,9 +6,9 @@ import { textOf } from "../store/row.ts";
 const problemSchema = z.enum(["sequence", "payload", "chain"]);
 
 /**
- * The first journal of each group where the chain breaks: the sequence has a gap or a repetition, or
- * the rows are not those that were digested, or the link does not follow from the one before.
- * Whatever comes after a break cannot be judged, so it is not reported.
+ * Finds the first journal of each group where the chain breaks: the sequence has a gap or a repetition, or the
+ * rows are not those that were digested, or the link does not follow from the one before. Whatever comes after
+ * a break cannot be judged, so it is not reported.
  */
 export async function brokenChains(session: Session): Promise<DeepFindings["brokenChains"]> {
   const rows = await session.query(`

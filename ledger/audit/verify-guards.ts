@@ -23,7 +23,7 @@ export const APPEND_ONLY = [
   "write_offs",
 ] as const;
 
-/** Those that a later migration brought than the oldest schema that is read: they may not be there yet. */
+/** The migration that added a table. A readable older schema may lack these tables. */
 const SINCE: Readonly<Record<string, string>> = {
   exchange_reversals: "0016",
   exchanges: "0016",
@@ -43,9 +43,8 @@ const OTHERS = [
 ] as const;
 
 /**
- * Guards that do not stand as the migrations put them: a trigger that is missing, switched off or
- * fires at another time, a right to rewrite history, an application that owns what it writes, and anybody
- * else who may write at all.
+ * Finds guards that differ from what the migrations set up: a missing, disabled or retimed trigger, a right to
+ * rewrite history, an application that owns its tables, or another role that may write.
  */
 export async function weakGuards(session: Session): Promise<DeepFindings["weakGuards"]> {
   const role = (await session.query(ROLE_OF_LEDGER))[0]?.["role"] ?? APP_ROLE;
@@ -148,13 +147,13 @@ export async function weakGuards(session: Session): Promise<DeepFindings["weakGu
   return rows.map((row) => ({ guard: textOf(row, "guard"), problem: textOf(row, "problem") }));
 }
 
-/** The name of the last migration that this ledger had: a schema from 0014 on is read as it is. */
+/** Returns the name of the last applied migration. Schemas from 0014 on are read without migrating. */
 async function newestMigration(session: Session): Promise<string> {
   const rows = await session.query("select max(name) as name from schema_migrations");
   return textOf(onlyRow(rows), "name");
 }
 
-/** Currencies of which the database and the program disagree how many decimals they have. */
+/** Finds currencies whose number of decimals differs between database and program. */
 export async function exponentFaults(session: Session): Promise<DeepFindings["exponentFaults"]> {
   const hasFormer = (await newestMigration(session)) >= "0017";
   const known = [...currencies(), ...(hasFormer ? formerCurrencies() : [])];

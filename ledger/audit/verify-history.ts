@@ -4,7 +4,7 @@ import type { Session } from "../store/database.ts";
 import { countOf, textOf, textOrNull, wholeOf } from "../store/row.ts";
 import { balancesOf } from "./projection.ts";
 
-/** Journals without the lines they declared when they were sealed. */
+/** Finds journals without the lines they declared when they were sealed. */
 export async function unsealedJournals(
   session: Session,
 ): Promise<DeepFindings["unsealedJournals"]> {
@@ -25,7 +25,7 @@ export async function unsealedJournals(
   }));
 }
 
-/** Postings that no journal of their group has. */
+/** Finds postings that belong to no journal of their group. */
 export async function strayPostings(session: Session): Promise<DeepFindings["strayPostings"]> {
   const rows = await session.query(`
     select
@@ -50,7 +50,7 @@ const reversalProblemSchema = z.enum([
   "not_the_negation",
 ]);
 
-/** Reversals that are not the negation, line by line, of the journal they name. */
+/** Finds reversals that are not the negation, line by line, of the journal they name. */
 export async function faultyReversals(session: Session): Promise<DeepFindings["faultyReversals"]> {
   const rows = await session.query(`
     with reversals as (
@@ -88,9 +88,8 @@ export async function faultyReversals(session: Session): Promise<DeepFindings["f
 }
 
 /**
- * Expenses whose versions in the ledger are not 1, 2, 3 … with at most the last one live. Most have one
- * version and are left out early: only those with another one, or with a key that is there twice, are put
- * together.
+ * Finds expenses whose versions are not 1, 2, 3 … with at most the last one live. For speed, only expenses
+ * with a later version or a duplicate key are aggregated.
  */
 export async function faultyVersions(session: Session): Promise<DeepFindings["faultyVersions"]> {
   const rows = await session.query(`
@@ -143,7 +142,7 @@ export async function faultyVersions(session: Session): Promise<DeepFindings["fa
   }));
 }
 
-/** Right amounts under the wrong stamp. Wrong amounts are drift and are not said twice. */
+/** Finds balances with the right amount but the wrong last journal. Wrong amounts are reported as drift. */
 export async function misstampedBalances(
   session: Session,
 ): Promise<DeepFindings["misstampedBalances"]> {
@@ -165,7 +164,7 @@ export async function misstampedBalances(
   }));
 }
 
-/** Journals told by no event that the outbox knows. */
+/** Finds journals whose event is not in the outbox. */
 export async function eventlessJournals(
   session: Session,
 ): Promise<DeepFindings["eventlessJournals"]> {
@@ -183,7 +182,7 @@ export async function eventlessJournals(
   }));
 }
 
-/** Outbox rows of this epoch with transaction ids that this database has not given out yet. */
+/** Finds outbox rows of this epoch with transaction ids that this database has not given out yet. */
 export async function futureEvents(session: Session): Promise<DeepFindings["futureEvents"]> {
   const rows = await session.query(`
     select group_id::text as "group", event_id::text as event

@@ -16,7 +16,7 @@ import {
   unsealedJournals,
 } from "./verify-history.ts";
 
-/** What is being looked at, for a progress line. */
+/** The running check, for a progress line. */
 export type VerifyStep = "journals" | "balances" | "stamps" | "history" | "chains" | "guards";
 
 type Progress = (step: VerifyStep) => void;
@@ -41,7 +41,7 @@ export function verifyLedger(
   }));
 }
 
-/** The four fields: two passes over the postings, and what waits for a person. */
+/** Finds unbalanced journals and groups, drifted balances and parked events, in two passes over the postings. */
 export async function verifySums(
   session: Session,
   progress: Progress = () => undefined,
@@ -84,13 +84,13 @@ async function verifyDepths(session: Session, progress: Progress): Promise<DeepF
   };
 }
 
-/** Into so many parts the postings are cut, for as many workers as the server gives. */
+/** The number of ranges into which postings are split for parallel workers. */
 const PARTS = 4;
 
 /**
- * Lines of one journal stand together in the primary key, so nothing is kept while they are added up.
- * The parts are for parallel work only: any bounds give the same answer, and without statistics there
- * is one part.
+ * Finds journals that do not sum to zero. A journal's lines are adjacent in the primary key, so the sum
+ * streams. The ranges only serve parallel workers: any bounds give the same result, and without statistics
+ * there is one range.
  */
 async function unbalancedJournals(session: Session): Promise<Verification["unbalancedJournals"]> {
   const bounds = (await session.query(boundsQuery, [PARTS])).map((row) => textOf(row, "bound"));
@@ -123,7 +123,7 @@ async function unbalancedJournals(session: Session): Promise<Verification["unbal
   }));
 }
 
-/** Journals that do not add up to zero, or have several currencies to be looked at one by one. */
+/** Returns SQL for journals that do not sum to zero, or that need a check per currency. */
 function suspects(conditions: readonly string[]): string {
   return `
     select journal_id
@@ -147,7 +147,7 @@ const boundsQuery = `
   where bound is not null
   order by part`;
 
-/** The sums of a group are those of its members, so one pass tells of both. */
+/** Finds unbalanced groups and drifted balances in one pass: a group's sum is the sum over its members. */
 async function groupsAndBalances(
   session: Session,
 ): Promise<Pick<Verification, "unbalancedGroups" | "driftedBalances">> {

@@ -12,8 +12,8 @@ import type { World } from "./world.ts";
 import { readText } from "./world.ts";
 
 /**
- * `evenly attempt SCRIPT.json`: tries things on a new ledger in memory and says what came of each.
- * Status 1 when it is not what the script expects.
+ * `evenly attempt SCRIPT.json`: runs each step on a new ledger in memory and reports its outcome. Status 1
+ * when an outcome is not the expected one.
  */
 export async function attemptCommand(
   world: World,

@@ -111,7 +111,7 @@ async function importInto(world: World, text: string, options: ImportOptions): P
   });
 }
 
-/** `"Ann R.=Ann Rao"`. A name may have that sign in it, so the people of the file are asked first. */
+/** Parses `"Ann R.=Ann Rao"`. A name may contain `=`, so the file's names are tried first. */
 function whoIsWho(said: string, people: readonly string[]): readonly [string, string] {
   const known = people.find((name) => said.startsWith(`${name}=`));
   const at = known?.length ?? said.indexOf("=");
@@ -129,7 +129,7 @@ function hintsOf({ dates, payments }: TableHints): Hints {
   return { payments, dates: dates === "day-first" ? "day" : "month" };
 }
 
-/** Reads a table in the encoding that it has, and says which one was taken where the file does not. */
+/** Reads and decodes a table, and reports the encoding if it had to be guessed. */
 async function readTable(
   { files, error }: World,
   { file, encoding }: TableHints & { readonly file: string },

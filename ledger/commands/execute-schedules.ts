@@ -16,7 +16,7 @@ import { readText } from "./world.ts";
 export type ScheduleOptions = OutputOptions & {
   readonly scenario: string;
   readonly model: string;
-  /** A server to try things on. Left out, the one that PGHOST and its like name. */
+  /** The server to run on. Defaults to PGHOST and the related variables. */
   readonly database?: string | undefined;
 };
 
@@ -47,7 +47,7 @@ export async function executeSchedulesCommand(
   return executed.schedules.every(({ difference }) => difference === null) ? 0 : 1;
 }
 
-/** Statements may use evenly's own tables and functions. */
+/** Migrates the server, because a scenario may use evenly's tables and functions. */
 async function prepare(world: World, url: string): Promise<void> {
   const database = await world.open({ database: url }, "make");
   try {

@@ -8,9 +8,9 @@ import { holdFile } from "./hold-file.ts";
 import { olderHolder } from "./older-lock.ts";
 
 /**
- * A ledger in a folder, for this process alone. The engine does not notice a second process on its
- * files: both would write, and neither would see the other. So a process holds a file in the folder
- * while it works. In it, and not beside it, since a folder may be all that two containers share.
+ * Opens a ledger folder under an exclusive lock. PGlite does not notice a second process on its files: both
+ * would write without seeing each other. The lock file is inside the folder, because the folder may be all
+ * that two containers share.
  */
 export async function openLocked(
   folder: string,
@@ -34,7 +34,7 @@ export async function openLocked(
   }
 }
 
-/** A folder says in this file which major version of PostgreSQL wrote it. */
+/** Throws if another major version of PostgreSQL wrote the folder. */
 function requireVersion(folder: string): void {
   const file = join(folder, "PG_VERSION");
   const version = existsSync(file) ? readFileSync(file, "utf8").trim() : ENGINE_VERSION;

@@ -10,7 +10,7 @@ import { deliverReport, requireLedger } from "./output.ts";
 import type { World } from "./world.ts";
 import { readText } from "./world.ts";
 
-/** `evenly heads`: the end of each group's chain, to be kept where this database is not. */
+/** `evenly heads`: prints the end of each group's chain, to be stored outside this database. */
 export async function headsCommand(
   world: World,
   options: LedgerOptions & OutputOptions,
@@ -24,7 +24,7 @@ export async function headsCommand(
   return 0;
 }
 
-/** The heads of a file that was kept. */
+/** Reads a file that `evenly heads` wrote. */
 export function keptHeads(world: World, path: string): readonly Head[] {
   const read = readPlainJson(readText(world, path));
   if (!read.ok) {

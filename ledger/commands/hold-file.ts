@@ -3,16 +3,15 @@ import { closeSync, constants, ftruncateSync, openSync, readFileSync, writeSync 
 import { hostname } from "node:os";
 import { CannotRun } from "./cannot-run.ts";
 
-/** A file that this process alone holds, or who holds it. */
+/** An acquired file lock, or the name of the process that holds it. */
 export type Hold =
   | { readonly held: true; readonly release: () => void }
   | { readonly held: false; readonly by: string };
 
 /**
- * Takes a file for this process by a lock of the system's own, which ends with the process however that
- * ends, and which every process under the same kernel sees, whatever container it is in. The file is made
- * where it is missing and stays when it is released: one that was deleted could be held twice. Throws
- * when the system has something against the file.
+ * Takes an operating system lock on a file. The lock ends with the process, and is visible across containers
+ * on one kernel. The file is created if missing and never deleted, since two processes could then each lock
+ * their own. Throws if the file cannot be opened or locked.
  */
 export function holdFile(path: string): Hold {
   const file = process.platform === "linux" ? lockedByProgram(path) : lockedByOpening(path);
@@ -23,9 +22,8 @@ export function holdFile(path: string): Hold {
 }
 
 /**
- * Node can't ask Linux for such a lock. The program `flock` takes it on the file that we hand it open,
- * and the lock belongs to the open file: it stays ours when that program has ended. Undefined when
- * another process has it.
+ * Locks a file with the program `flock`, because Node lacks that call on Linux. The lock belongs to our open
+ * file, so it outlives `flock`. Returns undefined if another process holds it.
  */
 function lockedByProgram(path: string): number | undefined {
   const file = openSync(path, constants.O_RDWR | constants.O_CREAT);
@@ -35,7 +33,7 @@ function lockedByProgram(path: string): number | undefined {
   });
   if (status === 0) return file;
   closeSync(file);
-  // It says nothing when another process has the lock, and something when there can't be one.
+  // `flock` is silent when another process holds the lock, and prints any other failure.
   if (error === undefined && status === 1 && stderr === "") return undefined;
   if (error !== undefined && "code" in error && error.code === "ENOENT") {
     throw new CannotRun(
@@ -45,7 +43,7 @@ function lockedByProgram(path: string): number | undefined {
   throw new CannotRun(`${path} cannot be locked: ${error?.message ?? stderr.trim()}`);
 }
 
-/** Elsewhere a file can be opened so that nobody else opens it so; the flags are libuv's. */
+/** libuv's flag for opening a file exclusively, on systems other than Linux. */
 const EXCLUSIVE = process.platform === "win32" ? 0x10000000 : 0x20;
 
 function lockedByOpening(path: string): number | undefined {
@@ -61,7 +59,7 @@ function lockedByOpening(path: string): number | undefined {
   }
 }
 
-/** What the holder wrote; Windows lets nobody read it. */
+/** Reads the holder's name from the lock file. Windows does not allow that. */
 function holderOf(path: string): string {
   try {
     return /^process \d+ on \S+(?=\n$)/.exec(readFileSync(path, "utf8"))?.[0] ?? "another process";

@@ -31,7 +31,7 @@ export async function migrateCommand(
       [
         ...names.map((name) => `applied ${name}`),
         `the schema is at ${newest}`,
-        // Whoever makes a login for the application has to know.
+        // The administrator needs this name to create the application's login.
         ...(role === APP_ROLE ? [] : [`the role of its application is ${role}`]),
         "",
       ].join("\n"),

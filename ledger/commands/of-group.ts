@@ -2,10 +2,10 @@ import type { Database } from "../store/database.ts";
 import { groupOf } from "../verbs/why.ts";
 import { orCannotRun } from "./output.ts";
 
-/** Of which group a command tells; of all of them where none is named. */
+/** Limits a command to one group. The default is all groups. */
 export type OfGroup = { readonly group?: string | undefined };
 
-/** The id of that group. */
+/** Returns the id of the group that `--group` names. */
 export async function groupIn(database: Database, { group }: OfGroup): Promise<string | undefined> {
   return orCannotRun(await groupOf(database, group));
 }

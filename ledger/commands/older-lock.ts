@@ -1,10 +1,9 @@
 import { readFileSync, rmSync, statSync } from "node:fs";
 
 /**
- * The process of evenly 0.1.0 that has a ledger open, by the lock file which that version keeps beside
- * the folder; undefined when there is none. The file holds a process id alone, which may be that of a
- * process in another container or have passed to another one since: it counts while a process has it that
- * was there when the file was written. One that counts no more is deleted.
+ * Returns the id of an evenly 0.1.0 process that has the ledger open, from that version's lock file beside the
+ * folder. Process ids are reused, so the id counts only if its process is older than the file. Deletes a stale
+ * file.
  */
 export function olderHolder(path: string): number | undefined {
   const written = statSync(path, { throwIfNoEntry: false })?.mtimeMs;
@@ -21,12 +20,12 @@ function isRunning(pid: number): boolean {
     process.kill(pid, 0);
     return true;
   } catch (error) {
-    // Not ours to signal, but there.
+    // EPERM: the process exists but belongs to another user.
     return error instanceof Error && "code" in error && error.code === "EPERM";
   }
 }
 
-/** Linux counts the start of a process in hundredths of a second since its own. */
+/** Returns whether the process started after `written`. Linux counts in hundredths of a second since boot. */
 function startedAfter(pid: number, written: number): boolean {
   try {
     // The second field is a name in brackets, which may hold anything; the start is the 22nd.

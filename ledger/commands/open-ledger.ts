@@ -28,7 +28,7 @@ export type LedgerOptions = Place & {
   readonly tamper?: readonly string[];
 };
 
-/** Opens the ledger that the options name to read it, or one in memory; `work` changes nothing that is kept. */
+/** Like `withLedgerTo`, for work that only reads a stored ledger. */
 export function withLedger<Result>(
   world: World,
   options: LedgerOptions,
@@ -46,7 +46,7 @@ export async function withLedgerTo<Result>(
 ): Promise<Result> {
   const isKept = options.database !== undefined || options.data !== undefined;
   if (isKept) refuseTrials(options);
-  // One in memory is new each time.
+  // A ledger in memory always has to be created.
   const use = isKept ? wanted : "make";
   // Files first: a missing one must not cost the seconds that a database takes to start.
   const events = options.events === undefined ? undefined : readEvents(world, options.events);
@@ -69,7 +69,7 @@ export async function withLedgerTo<Result>(
   }
 }
 
-/** What is tried out is tried in memory: a ledger that is kept would keep it. */
+/** Rejects `--tamper` and `--events` for a stored ledger, which they would change for good. */
 function refuseTrials({ events, tamper = [] }: LedgerOptions): void {
   if (tamper.length > 0) {
     throw new CannotRun(
@@ -83,21 +83,21 @@ function refuseTrials({ events, tamper = [] }: LedgerOptions): void {
   }
 }
 
-/** Throws unless there is a ledger that can be read, or brought to where it can be. */
+/** Throws unless the database holds a ledger that is readable or about to be migrated. */
 async function requireIn(database: Database, use: Exclude<Use, "make">): Promise<void> {
   const found = await findLedger(database, migrationSources);
   if (found.ok || (found.problem.code === "older" && use === "change")) return;
   throw new CannotRun(findWords(found.problem));
 }
 
-/** What the server has against it becomes a sentence; any other error stays what it is. */
+/** Turns a known server error into a message for the user. Returns other errors unchanged. */
 export function explained(error: unknown): unknown {
   if (error instanceof CannotRun) return error;
   const words = serverWords(error);
   return words === undefined ? error : new CannotRun(words, { cause: error });
 }
 
-/** Brings the database to the newest migration; answers with the names of those that were missing. */
+/** Applies the pending migrations and returns their names. */
 export async function migrated(world: World, database: Database): Promise<readonly string[]> {
   world.progress("migrating");
   const outcome = await migrate(database, migrationSources).catch(withoutRight);
@@ -132,7 +132,7 @@ export async function applied(
   throw new CannotRun(renamedWords(outcome.problem));
 }
 
-/** Parked events are a state of the ledger; refused ones mean that the file is not what it seems. */
+/** Throws on the first refused event. Parked events are a valid state of the ledger. */
 function refuseProblems({ events }: LedgerOptions, applications: readonly Application[]): void {
   for (const application of applications) {
     if (application.tag === "refused") {

@@ -10,7 +10,7 @@ import { retrying } from "../store/retry.ts";
 import { CannotRun } from "./cannot-run.ts";
 import { openLocked } from "./folder-lock.ts";
 
-/** Where a ledger is: on a server, in a folder, or, where neither is said, in memory. */
+/** Where a ledger is: on a server, in a folder, or by default in memory. */
 export type Place = {
   readonly database?: string | undefined;
   readonly data?: string | undefined;
@@ -28,7 +28,7 @@ export type OpenProblem = {
   readonly message: string;
 };
 
-/** Opens what is there, and makes a folder only to `make` a ledger in. */
+/** Opens the database of a place. Only `make` creates a missing folder. */
 export async function openPlace(
   { database, data }: Place,
   use: Use,
@@ -53,7 +53,10 @@ async function openFolder(folder: string, use: Use): Promise<Outcome<Database, O
   }
 }
 
-/** Asked first, since the engine makes a cluster where it finds none. A file is for the lock to complain of. */
+/**
+ * Returns a message if the folder holds no ledger, before PGlite would create one there. `openLocked` reports
+ * a path that is a file.
+ */
 function withoutLedger(folder: string): string | undefined {
   const is = statSync(folder, { throwIfNoEntry: false });
   if (is?.isDirectory() === false || existsSync(join(folder, "PG_VERSION"))) return undefined;

@@ -13,7 +13,7 @@ export type OutputOptions = {
   readonly book?: string | undefined;
 };
 
-/** What a command found out: for people, for programs, and optionally the whole book beside it. */
+/** A command's result as text and as JSON, with the whole book if requested. */
 export type Report = {
   readonly text: string;
   readonly json: string;
@@ -29,7 +29,7 @@ export function deliverReport(world: World, report: Report, options: OutputOptio
   world.out(options.format === "json" ? report.json : report.text);
 }
 
-/** The text of the book, if one was asked for. */
+/** Returns the text of the book, if one was asked for. */
 export async function bookIfAsked(
   database: Database,
   { book }: OutputOptions,
@@ -37,13 +37,13 @@ export async function bookIfAsked(
   return book === undefined ? {} : { book: encodeBook(await readBook(database)) };
 }
 
-/** Where a command finds the ledger that is kept: where it is told, or in the folder of who runs it. */
+/** Returns the stored ledger that the flags name, or else the user's default folder. */
 export function requirePlace(world: World, { database, data }: Place): Place {
   if (database !== undefined || data !== undefined) return { database, data };
   return ownLedger(world, "which ledger? Give --database URL or --data FOLDER");
 }
 
-/** The same for a command that looks at a ledger, which may be one in memory. */
+/** Like `requirePlace`, but also accepts a ledger in memory made by `--events`. */
 export function requireLedger(world: World, options: LedgerOptions): LedgerOptions {
   const { database, data, events } = options;
   if (database !== undefined || data !== undefined || events !== undefined) return options;
@@ -52,7 +52,7 @@ export function requireLedger(world: World, options: LedgerOptions): LedgerOptio
   return { ...options, ...ownLedger(world, nowhere) };
 }
 
-/** A page has no folder of anybody's; a machine may have one without a ledger in it yet. */
+/** Returns the user's default folder. Throws on a page, or if the folder holds no ledger yet. */
 function ownLedger({ person }: World, nowhere: string): Place {
   const own = person?.ownFolder();
   if (own?.hasLedger === true) return { data: own.path };
@@ -61,7 +61,7 @@ function ownLedger({ person }: World, nowhere: string): Place {
   throw new CannotRun(`${nowhere}${first}`);
 }
 
-/** The value of an answer; a problem ends the command with its message. */
+/** Unwraps a result, or ends the command with the problem's message. */
 export function orCannotRun<Value>(result: Result<Value>): Value {
   if (result.ok) return result.value;
   throw new CannotRun(result.problem.message);

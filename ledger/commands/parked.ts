@@ -35,7 +35,7 @@ export async function parkedShow(world: World, options: OneOptions): Promise<num
   return 0;
 }
 
-/** `evenly parked retry EVENT`: 0 when the ledger took all of what was tried. */
+/** `evenly parked retry EVENT`: 0 when every retried event was applied. */
 export async function parkedRetry(world: World, options: OneOptions): Promise<number> {
   const place = requireEvent(world, options);
   const { retried, left } = await withLedgerTo("change", world, place, async (database) => {
@@ -63,7 +63,7 @@ export async function parkedDrop(
   return 0;
 }
 
-/** JSON is always what is parked now. */
+/** Prints `text`, or the given parked events as JSON. */
 function report(
   world: World,
   events: readonly ParkedEvent[],

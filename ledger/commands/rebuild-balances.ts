@@ -34,7 +34,7 @@ export async function rebuildCommand(
   return 0;
 }
 
-/** Everybody may make temporary tables, until somebody takes that right away. */
+/** Explains a missing privilege, such as the right to create temporary tables. */
 function withoutRight(error: unknown): never {
   if (!(error instanceof Error) || sqlStateOf(error) !== SQL_STATE.notPermitted) throw error;
   throw new CannotRun(

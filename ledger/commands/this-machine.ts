@@ -5,7 +5,7 @@ import { openPlace } from "./open-place.ts";
 import { thisPerson } from "./this-person.ts";
 import type { LedgerNeeds } from "./world.ts";
 
-/** The servers, folders, clock and randomness of this machine. */
+/** Returns the servers, folders, clock and randomness of this machine. */
 export function thisMachine(): LedgerNeeds {
   return {
     open: async (place, use) => {
@@ -22,7 +22,7 @@ export function thisMachine(): LedgerNeeds {
   };
 }
 
-/** The first SIGTERM or SIGINT ends a pause instead of the process: what is under way is finished. */
+/** Returns a pause that SIGTERM or SIGINT cuts short, so that the command can end cleanly. */
 function pauses(): LedgerNeeds["pause"] {
   return (milliseconds) =>
     new Promise((resolve) => {

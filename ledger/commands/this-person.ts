@@ -4,7 +4,7 @@ import { isAbsolute, join } from "node:path";
 import { createInterface } from "node:readline/promises";
 import type { Person } from "./world.ts";
 
-/** Who runs this process. */
+/** Returns the default folder, date and terminal of the user who runs this process. */
 export function thisPerson(): Person {
   return {
     ownFolder: () => {
@@ -19,8 +19,8 @@ export function thisPerson(): Person {
 type Environment = Readonly<Record<string, string | undefined>>;
 
 /**
- * Where a system keeps the data of a person's programs: by the XDG Base Directory Specification, which counts
- * absolute paths alone, and on macOS and Windows by their own conventions.
+ * Returns the user's data folder for evenly: by the XDG Base Directory Specification, which ignores relative
+ * paths, or by the conventions of macOS and Windows.
  */
 export function ownFolder(system: string, environment: Environment, home: string): string {
   const { XDG_DATA_HOME: xdg = "", LOCALAPPDATA: local = join(home, "AppData", "Local") } =
@@ -30,13 +30,13 @@ export function ownFolder(system: string, environment: Environment, home: string
   return system === "win32" ? join(local, "evenly") : join(home, ".local", "share", "evenly");
 }
 
-/** On the clock of the wall: an expense happened on the day its people say. */
+/** Returns the date in the local time zone. */
 function dayOf(now: Date): string {
   const parts = [now.getFullYear(), now.getMonth() + 1, now.getDate()];
   return parts.map((part, at) => String(part).padStart(at === 0 ? 4 : 2, "0")).join("-");
 }
 
-/** Ctrl-C and Ctrl-D are answers without a word. */
+/** Asks a question at the terminal. Ctrl-C and Ctrl-D mean "no". */
 async function ask(question: string): Promise<string | undefined> {
   const { stdin, stderr } = process;
   if (!(stdin.isTTY && stderr.isTTY)) return undefined;

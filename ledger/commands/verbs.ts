@@ -150,7 +150,7 @@ export function groupRenameCommand(
   });
 }
 
-/** The day where people are, and not that of the clock in UTC. */
+/** Defaults the date to the user's local day rather than the day in UTC. */
 function dated<Given extends { readonly date?: string | undefined }>(
   { person }: World,
   given: Given,

@@ -6,30 +6,30 @@ import type { Place, Use } from "./open-place.ts";
 
 /** What a command of `evenly` needs besides files and a terminal. */
 export type LedgerNeeds = {
-  /** Makes no folder but to `make` a ledger. */
+  /** Opens a database. Only `make` creates a missing folder. */
   readonly open: (place: Place, use: Use) => Promise<Database>;
-  /** Waits that many milliseconds, less when the process is asked to end; whether to go on. */
+  /** Waits, and returns false early if the process is asked to end. */
   readonly pause: (milliseconds: number) => Promise<boolean>;
   /** The machine's clock and randomness. */
   readonly stamps: Stamps;
-  /** Left out where nobody has a folder or can be asked: on a page. */
+  /** Absent on a page, which has neither a default folder nor a terminal. */
   readonly person?: Person | undefined;
 };
 
-/** Who runs the program on a machine of theirs. */
+/** The user who runs the program in a shell. */
 export type Person = {
-  /** Where their ledger is when they name no other, and whether there is one. */
+  /** Returns the default ledger folder, and whether it holds a ledger. */
   readonly ownFolder: () => { readonly path: string; readonly hasLedger: boolean };
-  /** The day of the calendar where they are. */
+  /** Returns the local date. */
   readonly today: () => string;
-  /** What they answer, or undefined where nobody is at a terminal. */
+  /** Returns the user's answer, or undefined without a terminal. */
   readonly ask: (question: string) => Promise<string | undefined>;
 };
 
-/** All that a command may do to the world. */
+/** Everything outside the program that a command may use. */
 export type World = CommandWorld & LedgerNeeds;
 
-/** The text of a file. Throws `CannotRun` when it cannot be read. */
+/** Reads a text file. Throws `CannotRun` on failure. */
 export function readText({ files }: World, path: string): string {
   const read = files.read(path);
   if (!read.ok) throw new CannotRun(`cannot read ${path}: ${read.why}`);

@@ -13,10 +13,7 @@ export type WritingOptions = Place & {
 
 type Work = (database: Database, writing: Writing) => Promise<Result<Written>>;
 
-/**
- * Shows a person what will be written, and writes it when they say so, or at once with `--yes`. Status 1 when
- * they do not.
- */
+/** Shows a preview and writes after the user confirms, or at once with `--yes`. Status 1 if the user declines. */
 export async function writeDown(
   world: World,
   options: WritingOptions,
@@ -42,14 +39,14 @@ export async function writeDown(
       return 1;
     }
     const written = orCannotRun(await work(database, guessing));
-    // Said already, unless somebody else was quicker.
+    // The preview showed this text, unless another writer came in between.
     if (written.text === planned.text) world.error("written\n");
     else say(world, written);
     return 0;
   });
 }
 
-/** What is made for the first time is named, since nobody said where. */
+/** Returns where to write, and announces the default folder when it is first created. */
 function placeFor(world: World, { database, data }: Place, use: Use): Place {
   if (database !== undefined || data !== undefined) return { database, data };
   const own = world.person?.ownFolder();

@@ -15,7 +15,7 @@ import type { RecordProblem } from "./problem.ts";
 import type { Recording } from "./record.ts";
 import { recordAll, recordIn } from "./record.ts";
 
-/** What became of one event of a file. */
+/** The outcome of applying one event. */
 export type Application = { readonly event: Event } & (
   | { readonly tag: "applied"; readonly journals: readonly Appended[] }
   /** Recorded, and set aside by the ledger for a person. */
@@ -34,7 +34,8 @@ export type GroupProblem = {
 /**
  * Declares the groups of a file and applies its events, in few transactions and with the same results as one
  * by one: each is recorded with its outbox row and delivered to the ledger, as a relay would do it. An event
- * that is refused or parked does not stop the ones after it. `progress` hears how many are done.
+ * that is refused or parked does not stop the ones after it. `progress` receives the number of finished
+ * events.
  */
 export async function apply(
   database: Database,
@@ -52,10 +53,10 @@ export async function apply(
   return done(applications);
 }
 
-/** How many groups share a transaction: each takes a lock, and a server has so many. */
+/** Groups per transaction. Each takes a lock, and a server's lock table is limited. */
 const GROUPS_MAX = 100;
 
-/** Adds groups and members that are new. What they are called stays: one that is called otherwise is refused. */
+/** Adds new groups and members. Refuses one that is stored under another name. */
 export async function declareGroups(
   database: Database,
   groups: readonly Group[],
@@ -68,7 +69,7 @@ export async function declareGroups(
   return done(undefined);
 }
 
-/** All of a batch in one transaction; what the database would not take is found by halves. */
+/** Applies a batch in one transaction. If the database refuses it, bisects to find the offending event. */
 async function applyBatch(
   database: Database,
   events: readonly Event[],

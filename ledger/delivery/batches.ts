@@ -7,8 +7,8 @@ import type { Event } from "@receipts/formats/events.ts";
 const EVENTS_MAX = 250;
 
 /**
- * Splits events into those that may share a transaction, in their order. A relay reads the events of one
- * transaction by their ids, so there those about one `about` have to stand in that order.
+ * Splits events into consecutive batches that may share a transaction. A relay reads a transaction's events in
+ * id order, so ids must ascend among the events of a batch with the same `about` key.
  */
 export function batchesOf(
   events: readonly Event[],

@@ -4,10 +4,7 @@ import { countOf, textOf, textOrNull, truthOf } from "../store/row.ts";
 import { membersOf, subjectOf } from "./event.ts";
 import type { RecordProblem } from "./problem.ts";
 
-/**
- * What the application has recorded of the things that some events are about, as a transaction found it and
- * has added to it since.
- */
+/** The application's records for a batch of events, including what the transaction has added so far. */
 export type Business = {
   /** The members of each group that is declared. */
   readonly groups: ReadonlyMap<string, ReadonlySet<string>>;
@@ -20,7 +17,7 @@ type Expense = {
   readonly group: string;
   readonly version: number;
   readonly deleted: boolean;
-  /** The event that made each version; of a deletion, the version that says nothing. */
+  /** The id of the event that made each version. A deletion is a version too. */
   readonly events: ReadonlyMap<string, string>;
 };
 
@@ -37,7 +34,7 @@ type MovementEvent = Extract<
 
 const MOVEMENTS = ["settlement", "write_off", "exchange"] as const;
 
-/** Looks up all that decides whether these events can follow what is recorded. */
+/** Reads the records needed to validate these events. */
 export async function readBusiness(session: Session, events: readonly Event[]): Promise<Business> {
   return {
     groups: await groupsOf(session, events),
@@ -92,7 +89,7 @@ async function expensesOf(
   );
 }
 
-/** A table is asked for its own kind alone: an older ledger may not have it. */
+/** Reads settlements, write-offs and exchanges. Queries only the tables needed: an older ledger may lack others. */
 async function movementsOf(
   session: Session,
   events: readonly Event[],
@@ -101,7 +98,7 @@ async function movementsOf(
   for (const name of MOVEMENTS) {
     const own = events.filter((event) => event.type.startsWith(`${name}.`)).filter(isMovement);
     if (own.length === 0) continue;
-    // Write-offs were there before they could be taken back.
+    // An older ledger has write-offs but no table for their reversals.
     const reversed = own.some(({ type }) => type.endsWith(".reversed"));
     const rows = await session.query(
       `select
@@ -127,7 +124,7 @@ function isMovement(event: Event): event is MovementEvent {
   return MOVEMENTS.some((name) => event.type.startsWith(`${name}.`));
 }
 
-/** What money that moved between two members is called. */
+/** Returns the id of the settlement, write-off or exchange. */
 export function movementId(event: MovementEvent): string {
   switch (event.type) {
     case "settlement.recorded":
@@ -142,7 +139,7 @@ export function movementId(event: MovementEvent): string {
   }
 }
 
-/** The id of the event that already told this fact, or undefined. */
+/** Returns the id of the event that already recorded this fact, if any. */
 export function priorEventId({ expenses, movements }: Business, event: Event): string | undefined {
   switch (event.type) {
     case "expense.created":
@@ -165,7 +162,7 @@ function placeIn(version: number, deleted: boolean): string {
   return `${version}${deleted ? " deleted" : ""}`;
 }
 
-/** Why this event cannot follow what is recorded, or undefined. */
+/** Returns why this event cannot follow what is recorded, or undefined. */
 export function objection(business: Business, event: Event): RecordProblem | undefined {
   const members = business.groups.get(event.group);
   if (members === undefined) return { code: "unknown_group", group: event.group };
@@ -207,7 +204,7 @@ function versionObjection(
   return { code: "version_conflict", subject, current, offered: builtOn };
 }
 
-/** What is taken back must be recorded, in the same group. */
+/** Checks that the movement being reversed is recorded, in the same group. */
 function movementObjection(
   { movements }: Business,
   event: MovementEvent,
@@ -219,7 +216,7 @@ function movementObjection(
   return group === event.group ? undefined : { code: "other_group", subject, group };
 }
 
-/** Takes in a fact that nothing speaks against, for the events after it. */
+/** Adds an accepted event's fact, so that later events of the batch see it. */
 export function addFact({ expenses, movements }: Business, event: Event): void {
   if ("expense" in event) {
     const deleted = event.type === "expense.deleted";

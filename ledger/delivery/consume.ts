@@ -38,10 +38,10 @@ type Plan = {
   };
 };
 
-/** A journal that an event makes, or finds there because the event was told before. */
+/** A journal that an event makes, or made in an earlier delivery. */
 export type Made = Stamped & { readonly replayed: boolean };
 
-/** The keys of all journals that decide what becomes of an event. */
+/** Returns the keys of the stored journals that `journalsFor` needs for this event. */
 export function keysFor(event: Event): readonly string[] {
   const { undo, make } = planOf(event);
   return [undo?.key, undo && reversalKey(undo.key), undo?.successor, make?.key].filter(
@@ -92,7 +92,6 @@ export async function consume(
   return appended.ok ? done(made.value.map(appendedOf)) : appended;
 }
 
-/** What there is to say of a journal once it stands. */
 export function appendedOf({ draft, journal, replayed }: Made): Appended {
   return { journal, key: draft.key, replayed };
 }
@@ -141,7 +140,7 @@ function expensePlan(
   return { key, kind: "EXPENSE", date: event.date, event };
 }
 
-/** A reversal counts on the day of what it takes back, so that a balance as of any day stays true. */
+/** Drafts a reversal. It has the date of the original, so that past balances are corrected too. */
 function reversalOf(
   journals: ReadonlyMap<string, StoredJournal>,
   { key, successor }: NonNullable<Plan["undo"]>,
@@ -170,7 +169,7 @@ function reversalOfKind(kind: JournalKind): JournalKind {
   return journalKindSchema.parse(`${kind}_REVERSAL`);
 }
 
-/** Either all journals of an event are there already, or none. */
+/** Stamps an event's drafts. Refuses unless all of them are new or all are stored already. */
 function madeOf(
   drafts: readonly JournalDraft[],
   stored: ReadonlyMap<string, StoredJournal>,

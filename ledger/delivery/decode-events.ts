@@ -38,7 +38,7 @@ export function decodeEvents(text: string): Outcome<Events, DecodeProblem> {
 
 const versionsSchema = z.discriminatedUnion("schema", [firstEventsSchema, eventsSchema]);
 
-/** Whether a document is right but for its name: it says that it is of version 1 and tells more. */
+/** Returns whether a document labelled version 1 would be valid as version 2. */
 function isOfSecondVersion(document: unknown): boolean {
   if (typeof document !== "object" || document === null) return false;
   return (
@@ -80,7 +80,7 @@ function shapeProblem(issue: z.core.$ZodIssue, document: unknown): DecodeProblem
 function expectation(issue: z.core.$ZodIssue): string {
   switch (issue.code) {
     case "invalid_type":
-      // Ours say what is expected; zod's own words begin like this.
+      // Our own messages name what is expected. Zod's default messages begin like this.
       return issue.message.startsWith("Invalid input")
         ? `${/^[aeiou]/.test(issue.expected) ? "an" : "a"} ${issue.expected}`
         : issue.message;

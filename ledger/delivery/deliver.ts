@@ -32,18 +32,15 @@ export type Delivery =
 /** To be tried again: what it corrects may still be on its way. */
 export type Waiting = { readonly tag: "waiting"; readonly reason: ParkReason };
 
-/** How events are handed over. */
+/** Options for delivering events. */
 export type Handing = {
-  /** New stamps for an event each time: what a transaction took back is handed over again. */
+  /** Returns an event's stamps. Called again when a rolled-back batch is retried. */
   readonly stampsFor: (event: Event) => Stamps;
   /** Milliseconds for which an event is tried again while what it corrects may come; 0: it is parked at once. */
   readonly patience: number;
 };
 
-/**
- * Hands an event to the ledger: its journals, or, when the ledger cannot take it, a row among the
- * parked events. Everything else goes on either way.
- */
+/** Delivers one event: appends its journals, or parks it if the ledger cannot take it. */
 export async function deliver(database: Database, event: Event, stamps: Stamps): Promise<Delivery> {
   const delivery = await deliverPatiently(database, event, stamps, 0);
   if (delivery.tag === "waiting") throw new Error(`event ${event.id} waits without patience`);
@@ -51,9 +48,8 @@ export async function deliver(database: Database, event: Event, stamps: Stamps):
 }
 
 /**
- * The same, but what comes before the thing it corrects is first kept waiting for up to `patience`
- * milliseconds since it was first handed over; exactly then it is parked. An event that was dropped
- * by a person makes no journals when it comes again.
+ * Like `deliver`, but a correction that arrives before its original waits for `patience` milliseconds from its
+ * first delivery before it is parked. A dropped event makes no journals.
  */
 export async function deliverPatiently(
   database: Database,
@@ -67,8 +63,8 @@ export async function deliverPatiently(
 }
 
 /**
- * Hands over many events, with the same results as one after the other, and in few transactions: an event
- * that the ledger cannot take is held alone, and what a balance cannot hold is found by halves.
+ * Delivers events in few transactions, with the same results as one by one. If the database refuses a batch,
+ * as on overflow, bisection finds the one event to hold.
  */
 export async function deliverAll(
   database: Database,
@@ -76,7 +72,7 @@ export async function deliverAll(
   handing: Handing,
 ): Promise<readonly (Delivery | Waiting)[]> {
   const deliveries: (Delivery | Waiting)[] = [];
-  // They are in the outbox already, so their ids say nothing here.
+  // The events are in the outbox already, so the order of their ids does not matter.
   for (const batch of batchesOf(events, ({ id }) => id)) {
     deliveries.push(...(await deliverBatch(database, batch, handing)));
   }
@@ -105,8 +101,8 @@ async function deliverBatch(
 }
 
 /**
- * First of all: see lock_group. In one order, so that two who want the same groups do not block each other. What
- * follows looks up a few rows of large tables: a plan that was made while they were small must not stay.
+ * Locks groups in sorted order, to avoid deadlocks. Call it before any write: see lock_group. Also makes the
+ * planner use indexes, so that a plan cached while the tables were small stays good.
  */
 export async function lockGroups(session: Session, groups: readonly string[]): Promise<void> {
   const settings = `, set_config('plan_cache_mode', 'force_generic_plan', true),
@@ -168,8 +164,8 @@ export async function deliverIn(
 }
 
 /**
- * A balance so large that one journal alone could move it out of range, though all of them together may not:
- * then the events have to come one by one. Or undefined.
+ * Returns an overflow problem if a balance could leave its range partway through the batch, which the batch's
+ * total would hide. The caller then splits the batch.
  */
 async function narrowBalance(
   session: Session,
@@ -188,7 +184,7 @@ async function narrowBalance(
   return rows.length === 0 ? undefined : problem;
 }
 
-/** Holds what the database itself refused. */
+/** Holds an event whose journals the database refused. */
 function holdAlone(
   database: Database,
   event: Event,

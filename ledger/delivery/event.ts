@@ -6,12 +6,12 @@ export function groupOf({ group }: Event): string {
   return group;
 }
 
-/** Every member that an event names, each once, in the order of their ids. */
+/** Returns every member that an event names, each once, in the order of their ids. */
 export function membersOf(event: Event): readonly string[] {
   return [...new Set(named(event))].sort();
 }
 
-/** What an event is about. What comes later about the same thing must not overtake it. */
+/** Returns the key of the thing that an event is about. Events with one subject are delivered in order. */
 export function subjectOf(event: Event): string {
   switch (event.type) {
     case "expense.created":
@@ -30,10 +30,7 @@ export function subjectOf(event: Event): string {
   }
 }
 
-/**
- * The how-manieth an event is among all that can be told about its subject, from 1. The SQL function
- * `place_in_subject` says the same of an event that is stored.
- */
+/** Returns the event's position, from 1, in its subject's history. Mirrors the SQL function `place_in_subject`. */
 export function placeOf(event: Event): number {
   switch (event.type) {
     case "expense.created":
@@ -52,7 +49,7 @@ export function placeOf(event: Event): number {
   }
 }
 
-/** The event as it travels. */
+/** Returns the event as the JSON text that the outbox stores. */
 export function payloadText(event: Event): string {
   return JSON.stringify(z.encode(eventSchema, event));
 }

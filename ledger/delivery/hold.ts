@@ -12,15 +12,15 @@ type Held = {
   readonly parked: boolean;
   /** When it was first handed over, or parked. */
   readonly since: string;
-  /** What is to be written of it; undefined while the ledger has it so. */
+  /** The change to write; undefined while the stored row is up to date. */
   readonly news?: { readonly of: Event; readonly reason: ParkReason };
 };
 
-/** What is held and what was dropped, as a transaction found it and has changed it since. */
+/** The held and dropped events for a batch, including the transaction's changes so far. */
 export type Holding = {
   readonly held: Map<string, Held>;
   readonly dropped: ReadonlySet<string>;
-  /** Those that were held and are in the ledger now, or wait no more. */
+  /** Ids to delete from `waiting_events` and `parked_events`. */
   readonly released: { readonly waiting: Set<string>; readonly parked: Set<string> };
 };
 
@@ -38,7 +38,7 @@ const heldQuery = `
   union all
   select event_id::text, '', 0, true, '' from dropped_events where event_id = any($2::uuid[])`;
 
-/** Looks up what is held of the things that these events are about, and which of them a person dropped. */
+/** Reads the held events that share a subject with these events, and which of these were dropped. */
 export async function readHolding(session: Session, events: readonly Event[]): Promise<Holding> {
   const rows = await session.query(heldQuery, [
     [...new Set(events.map(subjectOf))],
@@ -46,7 +46,7 @@ export async function readHolding(session: Session, events: readonly Event[]): P
   ]);
   const isDrop = (subject: string) => subject === "";
   return {
-    // Who is parked as well as waiting is parked: those come last.
+    // An event in both tables counts as parked: parked rows sort last and win.
     held: new Map(
       rows
         .map((row) => ({
@@ -67,7 +67,7 @@ export async function readHolding(session: Session, events: readonly Event[]): P
   };
 }
 
-/** The first event about the same thing that is held and comes before this one, as a reason; or undefined. */
+/** Returns a reason to wait if an earlier event of the same subject is held. */
 export function blocking({ held }: Holding, event: Event): ParkReason | undefined {
   if (held.size === 0) return undefined;
   const subject = subjectOf(event);
@@ -79,8 +79,8 @@ export function blocking({ held }: Holding, event: Event): ParkReason | undefine
 }
 
 /**
- * Keeps an event that the ledger could not take: waiting while it may still help, parked after. Who is parked
- * stays so until a person or the ledger takes it.
+ * Holds an event that the ledger could not take: waiting while a retry may succeed, then parked. A parked
+ * event never goes back to waiting.
  */
 export function hold(
   { held, released }: Holding,
@@ -111,13 +111,13 @@ export function release({ held, released }: Holding, event: Event): void {
   released.parked.add(event.id);
 }
 
-/** Who waits behind a waiting event shares its fate and has no clock of its own. */
+/** Returns whether waiting may help. An event behind a waiting event waits as long as that one does. */
 function mayHelp(reason: ParkReason, patient: boolean, young: boolean): boolean {
   if (reason.code === "predecessor_missing") return young;
   return reason.code === "waits_behind" && !reason.parked && patient;
 }
 
-/** Writes what changed. */
+/** Writes the changes to the waiting and parked events. */
 export async function writeHolding(session: Session, { held, released }: Holding): Promise<void> {
   for (const [table, events] of [
     ["waiting_events", released.waiting],
@@ -174,7 +174,7 @@ async function insertHeld(
   );
 }
 
-/** Parks what is no event that this program can read: a person must look at it. */
+/** Parks an outbox row whose payload is not a valid event. */
 export async function parkUnreadable(
   database: Database,
   row: { readonly event: string; readonly group: string; readonly type: string },

@@ -12,9 +12,9 @@ export type OutboxRow = {
 };
 
 /**
- * Rows past the consumer's checkpoint whose transactions nothing can come before any more: below the
- * oldest id that still runs. Rows and watermark are read in one statement, so they speak of the same
- * moment. Rows of an older epoch all are of the past. No transaction has the id 0.
+ * Selects rows after the consumer's checkpoint and below the watermark, the oldest running transaction id: no
+ * row can still appear before them. One statement reads rows and watermark, so both share a snapshot. Rows of
+ * older epochs always qualify. No transaction has the id 0.
  */
 const batchQuery = `
   with checkpoint as (
@@ -42,7 +42,7 @@ const batchQuery = `
   ) as o
   order by o.epoch, o.inserted_xid, o.event_id`;
 
-/** Only ever forward: of two relays of one consumer the slower one takes nothing back. */
+/** Moves a checkpoint forward only, so that the slower of two relays cannot rewind it. */
 const advance = `
   insert into relay_checkpoints as c (consumer, epoch, inserted_xid, event_id)
   values ($1, $2::integer, $3::xid8, $4::uuid)
@@ -52,10 +52,9 @@ const advance = `
     < (excluded.epoch, excluded.inserted_xid, excluded.event_id)`;
 
 /**
- * Hands the next rows of the outbox to a consumer, in the order of their transactions, and then
- * remembers how far it came. At least once: when `handle` throws, or the process ends before the
- * checkpoint is written, the same rows come again. Two relays at once only do the work twice, since
- * each goes in order from where all before was handled. Answers with the number of rows.
+ * Passes the next outbox rows to a consumer in transaction order, saves its checkpoint, and returns the number
+ * of rows. Delivery is at least once: if `handle` throws or the process ends early, the rows come again. Two
+ * concurrent relays only duplicate work.
  */
 export async function relayBatch(
   database: Database,
@@ -90,11 +89,11 @@ export async function relayBatch(
 export type ForeignIds =
   /** The outbox names a transaction that this cluster has not reached. */
   | { readonly code: "ids_went_backwards"; readonly outbox: string; readonly cluster: string }
-  /** It may have reached them all, but another one gave them out, and did not become this one. */
+  /** Another cluster assigned the ids, and this one is not its upgrade. */
   | { readonly code: "another_cluster"; readonly outbox: string; readonly cluster: string };
 
 /**
- * Whether the transaction ids of the outbox can be this cluster's. In a database restored from a dump
+ * Checks whether the transaction ids of the outbox can be this cluster's. In a database restored from a dump
  * they start again: old rows would stay above the watermark, and new ones fall below the checkpoint.
  */
 export async function checkIds(database: Database): Promise<Outcome<undefined, ForeignIds>> {
@@ -133,10 +132,9 @@ export async function checkIds(database: Database): Promise<Outcome<undefined, F
 }
 
 /**
- * Starts the next epoch: all that is in the outbox now is of the past and visible, what comes from
- * now on is ordered by the ids of this cluster. Every consumer starts over, since a row written
- * between the restore and now may lie before its checkpoint; consumers know what they have handled.
- * As the owner. Waits for writers that are under way.
+ * Starts the next epoch: existing rows become visible, and new rows are ordered by this cluster's ids. Every
+ * consumer starts over and must skip duplicates, since a row written after the restore may lie before its
+ * checkpoint. Runs as the owner, and waits for active writers.
  */
 export async function rebase(database: Database, reason: string): Promise<number> {
   return database.transaction("owner", async (session) => {

@@ -8,7 +8,7 @@ import type { Delivery } from "./deliver.ts";
 import { deliver } from "./deliver.ts";
 import { readEvent } from "./relay.ts";
 
-/** The events that wait for a person, the oldest first. */
+/** Lists the parked events, oldest first. */
 export async function listParked(database: Database): Promise<readonly ParkedEvent[]> {
   const rows = await database.transaction("snapshot", (session) =>
     session.query(`
@@ -32,15 +32,14 @@ export async function listParked(database: Database): Promise<readonly ParkedEve
 
 export type ParkedProblem =
   | { readonly code: "not_parked"; readonly event: string }
-  /** What is stored is no event that this program knows: a newer one may. */
+  /** This version cannot parse the payload. A newer one may. */
   | { readonly code: "unreadable"; readonly event: string };
 
 export type Retried = { readonly event: string; readonly delivery: Delivery };
 
 /**
- * Hands a parked event to the ledger once more, and, when that takes it, those that wait behind it
- * one after the other until one is not taken. What is not taken stays parked, with the reason of
- * this time.
+ * Delivers a parked event again, then the events behind it until one fails. That one stays parked with its new
+ * reason.
  */
 export async function retryParked(
   database: Database,
@@ -62,10 +61,7 @@ export async function retryParked(
   return done(retried);
 }
 
-/**
- * Takes a parked event out of the way for good. What it said and why it was dropped stays among the
- * dropped events, and when it is delivered again it is known.
- */
+/** Moves a parked event to the dropped events, with the reason. Later deliveries of it are ignored. */
 export async function dropParked(
   database: Database,
   id: string,

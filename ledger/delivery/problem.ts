@@ -15,7 +15,7 @@ export type RecordProblem =
   | { readonly code: "deleted_already"; readonly subject: string }
   | { readonly code: "not_there"; readonly subject: string }
   | { readonly code: "other_group"; readonly subject: string; readonly group: string }
-  /** The same event, or the same fact under another event id, was told differently before. */
+  /** The same event or fact was recorded before with different content. */
   | {
       readonly code: "told_differently";
       readonly event: string;

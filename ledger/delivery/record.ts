@@ -19,7 +19,7 @@ export type Recorded = "recorded" | "replayed";
 
 export type Recording = Outcome<Recorded, RecordProblem>;
 
-/** Writes what happened and the event that tells the ledger, in one transaction: both or neither. */
+/** Writes a fact and its outbox event in one transaction. */
 export async function record(database: Database, event: Event): Promise<Recording> {
   const [recording] = await recordAll(database, [event]);
   if (recording === undefined) throw new Error(`event ${event.id} came to nothing`);
@@ -27,8 +27,8 @@ export async function record(database: Database, event: Event): Promise<Recordin
 }
 
 /**
- * Records many events, with the same results as one after the other, and in few transactions. What is refused
- * stops nothing after it. A relay hands them over in the order in which they were told here.
+ * Records events in few transactions, with the same results as one by one. A refused event does not stop later
+ * ones. A relay delivers each group's events in this order.
  */
 export async function recordAll(
   database: Database,
@@ -36,7 +36,7 @@ export async function recordAll(
 ): Promise<readonly Recording[]> {
   const recordings: Recording[] = [];
   for (const batch of batchesOf(events, groupOf)) {
-    // What could not become a journal is refused before any transaction is opened.
+    // A batch without any valid postings needs no transaction.
     const unfit = batch.flatMap((event) => postingProblem(event) ?? []);
     if (unfit.length === batch.length) {
       recordings.push(...unfit);
@@ -84,7 +84,7 @@ function postingProblem(event: Event): Extract<Recording, { readonly ok: false }
   return lines.ok ? undefined : lines;
 }
 
-/** The events of the outbox with these ids: those that are stored are texts still. */
+/** Reads the unparsed payloads of these outbox events. The caller adds new events to the map. */
 async function toldBefore(
   session: Session,
   ids: readonly string[],

@@ -33,8 +33,8 @@ export type RelayOptions = {
 };
 
 /**
- * One round of the relay to the ledger: the next events of the outbox, then those that wait, in the
- * order of what they are about. `read` 0 means that the outbox is handed over up to the watermark.
+ * Delivers the next outbox events, then retries the waiting ones by subject. `read` is 0 when the relay has
+ * reached the watermark.
  */
 export async function relayRound(
   database: Database,
@@ -49,7 +49,7 @@ export async function relayRound(
         events.push(event);
         continue;
       }
-      // It stands for nothing that another event could wait for.
+      // It has no subject, so no other event waits behind it.
       await parkUnreadable(database, row, { payload: row.payload, now: stamps.now() });
       counts.parked += 1;
     }
@@ -61,13 +61,13 @@ export async function relayRound(
     counts.known += known.size;
     await hand(rows.filter(({ event }) => !known.has(event)));
   });
-  // Those of this round are counted once, by what they came to.
+  // The retry below counts this round's waiting events again.
   counts.waiting = 0;
   await hand(await waiting(database));
   return { read, ...counts };
 }
 
-/** An event from its text, or undefined when it is none that this program knows. */
+/** Parses a payload. Returns undefined unless it is a valid event. */
 export function readEvent(payload: string): Event | undefined {
   const decoded = eventSchema.safeParse(JSON.parse(payload));
   return decoded.success ? decoded.data : undefined;

@@ -5,7 +5,7 @@ import type { Session } from "../store/database.ts";
 
 type FactRow = { readonly table: Table; readonly row: object };
 
-/** The columns that a fact has. Tables stand in the order in which one refers to another. */
+/** The columns written to each table. Referenced tables come first. */
 const COLUMNS = {
   expenses: "expense_id, group_id",
   expense_versions:
@@ -24,13 +24,13 @@ const COLUMNS = {
 
 type Table = keyof typeof COLUMNS;
 
-/** Writes what happened and the events that tell it, with one statement a table. */
+/** Writes facts and their outbox events, with one statement per table. */
 export async function writeFacts(session: Session, events: readonly Event[]): Promise<void> {
   const rows = Map.groupBy(events.flatMap(rowsOf), ({ table }) => table);
   for (const [table, columns] of Object.entries(COLUMNS)) {
     const own = rows.get(table as Table);
     if (own === undefined) continue;
-    // Asked once, and not for each row as its default would.
+    // The column's default would look up the epoch for every row.
     const epoch = table === "outbox" ? ["epoch", "(select current_relay_epoch())"] : [];
     await session.query(
       `insert into ${table} (${[columns, ...epoch.slice(0, 1)].join(", ")})
@@ -42,7 +42,7 @@ export async function writeFacts(session: Session, events: readonly Event[]): Pr
 }
 
 function rowsOf(event: Event): readonly FactRow[] {
-  // As it travels: amounts are text.
+  // Encoding turns amounts into text.
   const payload = z.encode(eventSchema, event);
   const { id: event_id, group: group_id, type: event_type } = payload;
   const told: FactRow = { table: "outbox", row: { event_id, group_id, event_type, payload } };

@@ -1,6 +1,6 @@
 import type { Book, BookGroup } from "@receipts/formats/book.ts";
 
-/** What the account of a member in a group is called. */
+/** Returns the account name of a group's member. */
 export type AccountOf = (group: BookGroup, member: string) => string;
 
 export const hledgerIds: AccountOf = ({ group }, member) => `evenly:${group}:${member}`;
@@ -11,9 +11,9 @@ export const beancountIds: AccountOf = ({ group }, member) =>
 
 type Naming = {
   readonly start: string;
-  /** What a name becomes as a part of an account. */
+  /** Turns a name into a valid part of an account name. */
   readonly part: (name: string) => string;
-  /** Follows the second of one name. */
+  /** Returns the suffix for a duplicate name. */
   readonly again: (count: number) => string;
 };
 
@@ -36,7 +36,7 @@ export const beancountName: Naming = {
   again: (count) => `-${count}`,
 };
 
-/** Makes accounts of the names of groups and members, each account once. */
+/** Builds unique account names from the names of groups and members. */
 export function namedAccounts({ groups }: Book, { start, part, again }: Naming): AccountOf {
   const apart = () => {
     const taken = new Set<string>();

@@ -1,7 +1,4 @@
-/**
- * The text of a file with these rows. Excel reads other text than ASCII in the code page of its machine, unless a
- * byte order mark says that it is UTF-8.
- */
+/** Formats rows as CSV. Non-ASCII text gets a byte order mark, without which Excel assumes the local code page. */
 export function csvFile(rows: readonly (readonly string[])[]): string {
   const text = rows.map(csvLine).join("");
   return /[\u0080-\uffff]/.test(text) ? `\ufeff${text}` : text;
@@ -17,10 +14,9 @@ function csvCell(text: string): string {
 }
 
 /**
- * Words of people, made safe for a spreadsheet: what it would take for a formula gets an apostrophe in
- * front, and so does what begins with one, so that `unguarded` gives the same words back. Where semicolons
- * or tabs separate cells, what follows one is the beginning of a cell too, quotes or not. Numbers are never
- * passed through here: -67.99 stays a number.
+ * Escapes user text for spreadsheets: a leading formula character or apostrophe gets an apostrophe in front,
+ * which `unguarded` removes. So does one after a semicolon, tab or line break, where a spreadsheet may start a
+ * cell despite quotes. Do not pass numbers: -67.99 must stay a number.
  */
 export function guarded(words: string): string {
   return words.replaceAll(/[=+\-@＝＋－＠\t\r\n']/g, (sign, at: number) =>
@@ -28,7 +24,7 @@ export function guarded(words: string): string {
   );
 }
 
-/** The words that were guarded. */
+/** Reverses `guarded`. */
 export function unguarded(cell: string): string {
   return cell.replaceAll(/(^|[;\t\r\n])'/g, "$1");
 }

@@ -8,17 +8,17 @@ import { done, refused } from "../outcome.ts";
 import type { RowProblem } from "./import-problem.ts";
 import type { Entry, Part, Transfer } from "./splitwise-entry.ts";
 
-/** Whom the people of a file are in a ledger, and what its events are called. */
+/** The group, members and id source for the events of an imported file. */
 export type Context = {
   readonly group: string;
   /** In the order of the file's people. */
   readonly members: readonly { readonly id: string }[];
   readonly newId: () => string;
-  /** Whether members take turns in bearing what does not divide, which `evenly.events/1` cannot say. */
+  /** Whether remainders rotate among members, which `evenly.events/1` cannot express. */
   readonly inTurns?: boolean;
 };
 
-/** The events that tell a row: one, or one for each payment. */
+/** Returns the events for a row: one, or one per payment. */
 export function eventsOf(entry: Entry, context: Context): Outcome<readonly Event[], RowProblem> {
   const events: Event[] = [];
   for (const told of toldOf(entry, context)) {
@@ -93,7 +93,7 @@ function expenseOf(
     expense: newId(),
     version: 1,
     date,
-    // A cell may have lines; what people call a thing has one.
+    // A cell may span lines, but a title may not.
     title: title.replaceAll(/[\t\r\n]+/g, " "),
     total: { currency, minor: cost.toString() },
     paidBy: parts(paid, "minor"),
@@ -104,7 +104,7 @@ function expenseOf(
   };
 }
 
-/** The shortest rate at which the amount is worth just that. */
+/** Returns the shortest decimal rate that converts `amount` to exactly `worth`. */
 function rateOf({
   currency,
   amount,

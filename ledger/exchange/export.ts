@@ -8,8 +8,8 @@ import { csvFile, guarded } from "./csv.ts";
 export type ExportFormat = "csv" | "jsonl" | "hledger" | "beancount";
 
 /**
- * Every posting of a book as a file for another program. The same book gives the same bytes. Accounts are made of
- * ids, or of names where `byName` says so.
+ * Formats every posting for another program, deterministically. Accounts are named by id, or by name with
+ * `byName`.
  */
 export function exportBook(
   book: Book,
@@ -46,7 +46,7 @@ export const CSV_HEADER = [
   "amount",
 ] as const;
 
-/** One row per posting. The rows of a journal add up to 0 per currency. */
+/** Writes one row per posting. The rows of a journal add up to 0 per currency. */
 function csvExport(book: Book): string {
   const rows = journalsOf(book).flatMap(({ group, journal, nameOf }) =>
     journal.postings.map((posting) => [
@@ -70,7 +70,7 @@ function csvExport(book: Book): string {
   return csvFile([CSV_HEADER, ...rows]);
 }
 
-/** One journal per line, with amounts as decimal text: a JSON number would lose digits. */
+/** Writes one journal per line, with amounts as decimal text: a JSON number would lose digits. */
 function jsonLinesExport(book: Book): string {
   return journalsOf(book)
     .map(({ group, journal, nameOf }) => {
@@ -91,9 +91,8 @@ function jsonLinesExport(book: Book): string {
 }
 
 /**
- * Names stand beside accounts as well, since an account cannot have all that a name may have. hledger
- * looks for tags and dates in a comment behind an account and moves a posting to such a date. Only a line
- * that begins with a semicolon is a comment and nothing else: it has the names that could be taken for more.
+ * Writes an hledger journal, with full names in comments because account names allow fewer characters. hledger
+ * reads tags and dates from a trailing comment, so a name that looks like one gets a separate comment line.
  */
 function hledgerExport(book: Book, accountOf: AccountOf): string {
   const commodities = book.currencies.map(
@@ -121,12 +120,12 @@ function hledgerExport(book: Book, accountOf: AccountOf): string {
   return [...commodities, ...accounts, ...entries].join("");
 }
 
-/** A tag has a colon, and a date may stand in brackets. */
+/** Returns whether hledger would find neither a tag (colon) nor a date (bracket) in a comment. */
 function isPlain(words: string): boolean {
   return !/[:[]/.test(words);
 }
 
-/** A semicolon would start the comment. What stands in brackets at the beginning is a code: an empty one comes first. */
+/** Escapes a title for hledger, where a semicolon starts a comment and a leading parenthesis a code. */
 function descriptionOf({ title, kind }: BookJournal): string {
   const words = commentText(title ?? kind).replaceAll(";", ",");
   return /^ ?\(/.test(words) ? `() ${words}` : words;
@@ -136,7 +135,7 @@ function commentText(words: string): string {
   return words.replaceAll(/\s+/g, " ");
 }
 
-/** Every account is opened on the first day on which it is used. */
+/** Writes a beancount file. Each account opens on the day of its first use. */
 function beancountExport(book: Book, accountOf: AccountOf): string {
   const opens = book.groups.flatMap((group) =>
     group.members.flatMap(({ member, name }) => {
@@ -177,7 +176,7 @@ function journalsOf(book: Book): readonly Located[] {
   });
 }
 
-/** Without commas between thousands: other programs read a number. */
+/** Formats an amount without thousands separators. */
 function amountOf(minor: bigint, currency: string): string {
   return decimalText(minor, exponentOf(currency) ?? 0n);
 }

@@ -15,7 +15,7 @@ import { nameProblem } from "./splitwise.ts";
 import type { Told } from "./told-before.ts";
 import { toldBefore } from "./told-before.ts";
 
-/** What brings a group up to a file. Nothing is written yet. */
+/** The changes that importing a file would make to a group. */
 export type Plan = {
   readonly group: Group;
   readonly isNewGroup: boolean;
@@ -34,13 +34,13 @@ export type IntoProblem =
   | { readonly code: "several_groups"; readonly ids: readonly string[] };
 
 export type IntoOptions = {
-  /** Its name or id. One that is not there will be made. */
+  /** The group's name or id. A missing group is created. */
   readonly group: string;
-  /** Who somebody in the file is in the group. */
+  /** Maps names in the file to names in the group. */
   readonly said: ReadonlyMap<string, string>;
 };
 
-/** Compares a file with a group that is there, and tells what is new. */
+/** Compares a file with a group and returns the changes to make. */
 export function planImport(
   database: Database,
   { people, entries }: Export,
@@ -55,7 +55,7 @@ export function planImport(
     const name = there?.name ?? called;
     const misnamed = nameProblem(name, people);
     if (misnamed !== undefined) return refused({ code: "file", problem: misnamed });
-    // One that is made twice at once is made once.
+    // Ids derive from the input, so two concurrent imports create one group.
     const newId = idsFrom(await sha256OfText(JSON.stringify([called, people, entries[0]?.day])));
     const group = there?.id ?? (await newId("group"));
     const present = there === undefined ? [] : await membersOf(session, group);
@@ -95,7 +95,7 @@ function person(row: Parameters<typeof textOf>[0]): Person {
   return { id: textOf(row, "id"), name: textOf(row, "name") };
 }
 
-/** The events that take back what is no longer in the file. */
+/** Returns events that reverse the entries which the file no longer has. */
 export async function takenBack({ group, gone }: Plan, at: string): Promise<readonly Event[]> {
   return Promise.all(
     gone.map(async ({ id, version, content }): Promise<Event> => {

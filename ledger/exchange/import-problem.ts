@@ -7,7 +7,7 @@ export type RowProblem = { readonly row: number } & (
   /** Day and month could change places. */
   | { readonly code: "date_unclear"; readonly text: string }
   | { readonly code: "currency"; readonly text: string }
-  /** There was no such currency any more. */
+  /** The currency had been withdrawn by the row's date. */
   | { readonly code: "former_currency"; readonly currency: string; readonly ended: string }
   | { readonly code: "amount"; readonly text: string }
   /** `1,200` may be a thousand, or one. */
@@ -23,17 +23,17 @@ export type RowProblem = { readonly row: number } & (
       readonly lent: bigint;
       readonly currency: string;
     }
-  /** What the row says of who paid is not what its numbers say. */
+  /** The payers column contradicts the amounts. */
   | { readonly code: "payers"; readonly text: string }
-  /** It has neither a category nor a cost, as a row of totals, and is none. */
+  /** The row lacks category and cost like a totals row, but does not match the totals. */
   | { readonly code: "total_unclear" }
-  /** Somebody gave another all of it: a payment, or an expense, in a language that nobody knows here. */
+  /** The row could be a payment or an expense, and its category is in an unknown language. */
   | { readonly code: "payment_unclear"; readonly category: string }
 );
 
 export type ImportProblem =
   | TableProblem
-  /** What the group or somebody is called is no name. */
+  /** The name of the group or of a member is invalid. */
   | { readonly code: "name"; readonly of: "group" | "member"; readonly name: string }
   | { readonly code: "name_twice"; readonly name: string }
   /** In one row the day comes first, and in another the month. */

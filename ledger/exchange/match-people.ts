@@ -4,23 +4,23 @@ import { done, refused } from "../outcome.ts";
 
 export type Person = { readonly id: string; readonly name: string };
 
-/** Why somebody in a file is nobody for sure. */
+/** Why a name in the file cannot be matched to a member with certainty. */
 export type Doubt =
-  /** A member of the group is called nearly so. */
+  /** A member has a similar name. */
   | { readonly code: "near"; readonly name: string; readonly member: string }
-  /** Several members are called so. */
+  /** Several members have this name. */
   | { readonly code: "several"; readonly name: string }
   /** Two people of the file would be one member. */
   | { readonly code: "same"; readonly name: string; readonly member: string }
-  /** It was said who somebody is that the file does not have. */
+  /** `--as` names a person who is not in the file. */
   | { readonly code: "not_there"; readonly name: string };
 
-/** Who the people of a file are: members by their ids, and names that nobody in the group has. */
+/** The file's people: existing members with their ids, and new names without. */
 export type Matched = readonly (Person | { readonly id: undefined; readonly name: string })[];
 
 /**
- * Finds the people of a file among the members of a group, by their names; capitals, accents and spaces may
- * differ. Who has another name is new, unless it is nearly that of a member: `said` tells who that is, by name.
+ * Matches the file's people to members by name, ignoring case, accents and spacing. An unknown name is a new
+ * member, unless it resembles a member's: then `said` has to resolve it.
  */
 export function matchPeople(
   people: readonly string[],
@@ -53,7 +53,7 @@ function sameNamed(name: string, members: readonly Person[]): readonly Person[] 
     : members.filter((member) => folded(member.name) === folded(name));
 }
 
-/** The member who is called nearly so: `Ann R.` or `Ann` for Ann Rao, or a name with a slip. */
+/** Returns a member's name that resembles `name`: Ann Rao for `Ann R.`, `Ann` or a typo. */
 function nearly(name: string, members: readonly Person[]): string | undefined {
   const words = wordsOf(name);
   const short = members.find((member) => {
@@ -76,7 +76,7 @@ function wordsOf(name: string): readonly string[] {
     .filter((word) => word !== "");
 }
 
-/** Without accents, capitals and doubled spaces, whatever the language of the machine. */
+/** Removes accents, case and repeated spaces, independently of the locale. */
 function folded(name: string): string {
   return name
     .normalize("NFKD")

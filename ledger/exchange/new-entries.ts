@@ -12,16 +12,16 @@ import { contentKey } from "./told-before.ts";
 /** What a file has that a group does not, and the other way round. */
 export type News = {
   readonly events: readonly Event[];
-  /** How many rows were told before. */
+  /** The number of rows that the group already has. */
   readonly known: number;
   /** What an earlier import brought and this file no longer has: changed or deleted there. */
   readonly gone: readonly Told[];
 };
 
 /**
- * Tells apart what a group knows from what is new. An entry is called after its group, its content and how many
- * of the same stand above it in the file; so it comes in once, whatever else the file has. What was written by
- * hand, or imported before ids were made so, is known by its content.
+ * Separates new entries from known ones. An entry's id derives from its group, its content and the number of
+ * equal rows above it, so it is imported once whatever else changes. Entries with other ids, such as manual
+ * ones, are matched by content.
  */
 export async function newEntries(
   entries: readonly Entry[],
@@ -60,7 +60,7 @@ export async function newEntries(
   return done({ events: events.value, known, gone: await goneFrom(told, mine, entries) });
 }
 
-/** The event that tells an imported entry is called after it, which tells that it was imported. */
+/** Derives an event's id from its entry's id, which marks the entry as imported. */
 function eventIdOf(entry: string): Promise<string> {
   return idsFrom(entry)("imported");
 }
@@ -79,7 +79,7 @@ async function goneFrom(
   return gone;
 }
 
-/** A row in which several people pay is a payment for each. */
+/** Splits a row with several transfers into one entry each. */
 function singly(entry: Entry): readonly Entry[] {
   if (entry.kind === "expense" || entry.kind === "exchange") return [entry];
   return entry.transfers.map((transfer) => ({ ...entry, transfers: [transfer] }));

@@ -7,8 +7,7 @@ import type { Entry, Line, Part } from "./splitwise-entry.ts";
 import { scaled, sumOf, transfersOf } from "./splitwise-entry.ts";
 import { plainWord } from "./splitwise-words.ts";
 
-// Our own tables are as Splitwise's, and say in one column more who paid: without that, what the payer used of an
-// expense could not be told.
+// The column that our tables add to Splitwise's layout. Net amounts alone do not show the payer's share.
 
 export const payersHeading = "Paid by";
 
@@ -20,7 +19,7 @@ export const categories = {
   exchange: "Exchange",
 } as const satisfies Record<Entry["kind"], string>;
 
-/** One name, or each with its part: `Ann 5.00, Bea 7.00`. */
+/** Returns one name, or each with its part: `Ann 5.00, Bea 7.00`. */
 export function payersText(
   paid: readonly { readonly name: string; readonly minor: bigint }[],
   exponent: bigint,
@@ -30,12 +29,12 @@ export function payersText(
   return paid.map(({ name, minor }) => `${name} ${decimalText(minor, exponent)}`).join(", ");
 }
 
-/** What an exchange is called: `2000 JPY for 1160.00 INR`. */
+/** Returns the title of an exchange: `2000 JPY for 1160.00 INR`. */
 export function exchangeText(amount: string, worth: string): string {
   return `${amount} for ${worth}`;
 }
 
-/** Reads a row of our own. */
+/** Reads a row of a table that evenly exported. */
 export function ownEntryOf(
   line: Line,
   people: readonly string[],

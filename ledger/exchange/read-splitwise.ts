@@ -16,7 +16,7 @@ import { findLayout } from "./splitwise-layout.ts";
 import { paymentCategories } from "./splitwise-payments.ts";
 import { plainWord, totalWords } from "./splitwise-words.ts";
 
-/** What a file leaves open. */
+/** The user's answers to ambiguities in a file. */
 export type Hints = {
   /** What comes first in days such as 10/4/2026. */
   readonly dates?: DayOrder | undefined;
@@ -24,7 +24,7 @@ export type Hints = {
   readonly payments?: string | undefined;
 };
 
-/** An export as it is meant: who is in it, and what happened. */
+/** A parsed export: its people and entries. */
 export type Export = {
   readonly people: readonly string[];
   /** The day of the first row, whatever it says. */
@@ -60,7 +60,7 @@ function dayOrders(days: readonly string[]): ImportProblem {
 type Reading = { readonly layout: Layout; readonly hints: Hints };
 type Rows = Outcome<readonly Entry[], readonly RowProblem[]>;
 
-/** Where no number tells what its signs mean, the rows do: read wrongly, they hardly cancel out. */
+/** Parses the rows. If the decimal separator is ambiguous, the sums decide: misread rows rarely cancel out. */
 function readRows(reading: Reading): Rows {
   const { table, at, people } = reading.layout;
   const places = [at.cost, ...people.map((person) => person.at)];
@@ -117,7 +117,7 @@ function hasNoWords({ category, cost }: Line): boolean {
   return category === "" && cost === undefined;
 }
 
-/** Whether a row says what those above it add up to, in a language whose word for that is not known. */
+/** Returns whether a row is the sum of the rows above, to detect totals in an unknown language. */
 function isTotal({ currency, net }: Line, sums: ReadonlyMap<string, bigint>): boolean {
   const above = [...sums].filter(([key, sum]) => key.startsWith(currency) && sum !== 0n);
   return (

@@ -5,22 +5,22 @@ import type { Outcome } from "../outcome.ts";
 import { done, refused } from "../outcome.ts";
 import type { RowProblem } from "./import-problem.ts";
 
-/** A row whose cells are read, and not yet judged. */
+/** A parsed row before validation. */
 export type Line = {
   readonly row: number;
   readonly day: string;
   readonly description: string;
   readonly category: string;
-  /** Who paid, which our own tables say; empty in others. */
+  /** The payers column of evenly's tables; empty for other tables. */
   readonly paidBy: string;
   readonly currency: string;
   /** How many decimals the currency has. */
   readonly exponent: bigint;
-  /** How many the amounts of this row count: Splitwise writes two for yen as well, and shares these. */
+  /** The decimals of this row's amounts. Splitwise uses two even for yen. */
   readonly digits: bigint;
   /** Undefined where the cell is empty. */
   readonly cost: bigint | undefined;
-  /** What people gave minus what they used, without those who have nothing in it. */
+  /** What each person paid minus their share. Zeros are left out. */
   readonly net: readonly Part[];
 };
 
@@ -42,14 +42,14 @@ export type Entry = {
       readonly cost: bigint;
       readonly paid: readonly Part[];
       readonly used: readonly Part[];
-      /** In what proportion they used it, where that is no whole amount: yen in thirds. */
+      /** The weights of the shares, where these are not whole minor units, such as thirds of a yen. */
       readonly shares?: readonly Part[];
     }
 );
 
 export type Transfer = { readonly from: number; readonly to: number; readonly amount: bigint };
 
-/** Says what a row means; undefined where it moves nothing. */
+/** Turns a row into an entry, or undefined if it moves no money. */
 export function entryOf(line: Line, isPayment: boolean): Outcome<Entry | undefined, RowProblem> {
   const { row, day, currency, digits, net } = line;
   const sum = sumOf(net);
@@ -64,13 +64,13 @@ export function entryOf(line: Line, isPayment: boolean): Outcome<Entry | undefin
   return done(transfers.length === 0 ? undefined : { ...head, kind: "payment", transfers });
 }
 
-/** Whether one person gave another the whole cost: as a payment does, and an expense can. */
+/** Returns whether one person gave another the whole cost. Every payment does, and some expenses. */
 export function isPaymentShaped({ cost, net }: Line): boolean {
   const lent = sumOf(net.filter(({ amount }) => amount > 0n));
   return net.length === 2 && (cost === undefined || cost === lent);
 }
 
-/** Whoever gave paid one who got, in the order of their columns, until all is given. */
+/** Pairs payers with receivers in column order until all amounts are covered. */
 export function transfersOf({ net, digits, exponent }: Line): readonly Transfer[] {
   const transfers: Transfer[] = [];
   const getting = net.filter(({ amount }) => amount < 0n).map((part) => ({ ...part }));
@@ -91,7 +91,7 @@ function smaller(a: bigint, b: bigint): bigint {
   return [a, b].sort((left, right) => (left < right ? -1 : 1))[0] ?? a;
 }
 
-/** What is left of the cost was paid and used by the one who gave most. */
+/** Builds an expense. The cost that net amounts do not explain is paid and used by the largest payer. */
 function expenseOf(
   { row, day, currency, exponent, digits, net, ...line }: Line,
   head: Pick<Entry, "row" | "day" | "title" | "currency">,
@@ -138,7 +138,7 @@ function expenseOf(
   });
 }
 
-/** Yen in thirds have no hundredths: whole yen go to those who come nearest to one more. */
+/** Rounds parts to whole minor units by largest remainder. */
 function wholeParts(parts: readonly Part[], total: bigint, unit: bigint): readonly Part[] {
   if (parts.every(({ amount }) => amount % unit === 0n)) {
     return parts.map(({ person, amount }) => ({ person, amount: amount / unit }));
@@ -152,7 +152,7 @@ function wholeParts(parts: readonly Part[], total: bigint, unit: bigint): readon
     .filter(({ amount }) => amount !== 0n);
 }
 
-/** Half a unit is one. */
+/** Drops `digits` decimals, rounding half up. */
 function rounded(amount: bigint, digits: bigint): bigint {
   const unit = 10n ** digits;
   return (amount + unit / 2n) / unit;
@@ -162,7 +162,7 @@ export function sumOf(parts: readonly Part[]): bigint {
   return parts.reduce((sum, { amount }) => sum + amount, 0n);
 }
 
-/** An amount as a whole number of its smallest part; undefined where it has more decimals, or is too large. */
+/** Scales a decimal to an integer. Returns undefined if it has too many decimals or is out of range. */
 export function scaled(plain: string, digits: bigint): bigint | undefined {
   const [whole = "", fraction = ""] = plain.split(".");
   const kept = fraction.replace(/0+$/, "");

@@ -10,12 +10,12 @@ import { payersHeading } from "./own-entry.ts";
 import type { Column } from "./splitwise-words.ts";
 import { columns, headings, plainWord } from "./splitwise-words.ts";
 
-/** Where a file has what. */
+/** The column positions of a file. */
 export type Layout = {
   readonly table: FoundTable;
   readonly at: Readonly<Record<Column, number>>;
   readonly people: readonly { readonly name: string; readonly at: number }[];
-  /** Where our own tables say who paid. */
+  /** The position of the payers column in evenly's tables. */
   readonly payers: number | undefined;
   /** Whether the words of the headings are known, and not only their places. */
   readonly isInKnownLanguage: boolean;
@@ -62,7 +62,7 @@ function isComplete(at: Readonly<Record<Column, number | undefined>>): at is Lay
   return columns.every((column) => at[column] !== undefined && at[column] !== -1);
 }
 
-/** The row below a heading that nobody can read has a day, a currency and numbers in their places. */
+/** Recognises a heading in an unknown language by the date, currency and amounts in the next row. */
 function isHeadingByPlace(cells: readonly string[], next: readonly string[]): boolean {
   const [day = "", , , , currency = "", ...amounts] = next;
   return (
@@ -75,7 +75,7 @@ function isHeadingByPlace(cells: readonly string[], next: readonly string[]): bo
   );
 }
 
-/** People have amounts. A column that has words and no amount is one that somebody added. */
+/** Returns whether a column holds a person's amounts rather than added notes. */
 function isOfAPerson(at: number, { heading, rows }: FoundTable): boolean {
   const cells = rows.map((row) => (row.cells[at] ?? "").trim()).filter((cell) => cell !== "");
   if (cells.length === 0) return heading[at] !== "" || rows.length === 0;

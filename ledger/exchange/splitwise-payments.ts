@@ -7,9 +7,9 @@ import { paymentWords, plainWord } from "./splitwise-words.ts";
 export type Payments = { readonly has: (line: Line) => boolean | undefined };
 
 /**
- * Finds out what payments are called in a file. Where its language is not known, a category is that of payments
- * when all that it has are payments by their amounts, and one names both people, as Splitwise does: "Ann R. paid
- * Bea". What then could still be a payment is for the reader to say.
+ * Detects the file's category for payments. In an unknown language, that is a category whose rows all look
+ * like payments and one of which names both people, as in "Ann R. paid Bea". The user has to resolve rows that
+ * remain ambiguous.
  */
 export function paymentCategories(
   lines: readonly Line[],

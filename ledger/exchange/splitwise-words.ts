@@ -40,7 +40,7 @@ export const totalWords: ReadonlySet<string> = new Set([
   "saldo całkowite",
 ]);
 
-/** A word as the sets above have it, however a spreadsheet or a person wrote it. */
+/** Normalises a word for lookup in the sets above. */
 export function plainWord(text: string): string {
   return text.normalize("NFKC").trim().replaceAll(/\s+/g, " ").toLowerCase();
 }

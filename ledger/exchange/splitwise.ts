@@ -10,8 +10,8 @@ import type { Hints } from "./read-splitwise.ts";
 import { readSplitwise } from "./read-splitwise.ts";
 
 /**
- * Turns an export into a file of events for a group of its own. Ids follow from `digest`, which is that of the
- * file: importing it again records nothing new.
+ * Turns an export into a file of events for a new group. Ids follow from `digest`, which is that of the file:
+ * importing it again records nothing new.
  */
 export async function importSplitwise(
   text: string,
@@ -38,13 +38,13 @@ export async function importSplitwise(
   }
   if (problems.length > 0) return refused({ code: "rows", rows: problems });
   const groups = [{ id: group, name: groupName, members }];
-  // Our own tables may have an exchange, which the first version cannot tell.
+  // Exchanges, which evenly's tables may have, need version 2.
   const isLater = events.some(({ type }) => type === "exchange.recorded");
   const schema = isLater ? "evenly.events/2" : "evenly.events/1";
   return done({ schema, replay: { seed }, groups, events });
 }
 
-/** Columns of one name could not be told apart. */
+/** Returns a problem for an invalid or duplicate name. */
 export function nameProblem(group: string, members: readonly string[]): ImportProblem | undefined {
   if (!isName(group)) return { code: "name", of: "group", name: group };
   const seen = new Set<string>();

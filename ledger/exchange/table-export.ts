@@ -22,7 +22,7 @@ export function tableExport({ members, journals }: BookGroup): string {
   ]);
 }
 
-/** In the order of their names, which ids do not change. Two members of one name have columns of their own. */
+/** Returns a unique column heading for each member, sorted by name. */
 function namesApart(members: BookGroup["members"]): ReadonlyMap<string, string> {
   const counts = new Map<string, number>();
   return new Map(
@@ -61,7 +61,7 @@ function rowOf(journal: BookJournal, names: ReadonlyMap<string, string>): readon
   ];
 }
 
-/** Whose postings say who gave. */
+/** The posting kinds of the paying side. */
 const givingKinds: ReadonlySet<string> = new Set([
   "EXPENSE_PAID",
   "SETTLE_PAY",

@@ -2,10 +2,10 @@ import type { Session } from "../store/database.ts";
 import { countOf, textOf, truthOf, wholeOf } from "../store/row.ts";
 import type { Entry } from "./splitwise-entry.ts";
 
-/** An expense, a payment or another entry, by what it first said and whatever became of it. */
+/** A recorded entry with its original content and current state. */
 export type Told = {
   readonly id: string;
-  /** The event that told it first. */
+  /** The event that created it. */
   readonly event: string;
   readonly isDeleted: boolean;
   /** The last version of an expense; 1 for anything else. */
@@ -13,7 +13,7 @@ export type Told = {
   readonly content: Content;
 };
 
-/** What makes two entries the same, whoever wrote them down. */
+/** The fields by which two entries are compared. */
 export type Content = {
   readonly kind: Entry["kind"];
   readonly day: string;
@@ -21,7 +21,7 @@ export type Content = {
   readonly title: string;
   readonly currency: string;
   readonly cost: bigint;
-  /** What members gave minus what they used, without those who have nothing in it. */
+  /** What each member paid minus their share. Zeros are left out. */
   readonly net: ReadonlyMap<string, bigint>;
 };
 
@@ -97,7 +97,7 @@ function netOf(text: string): ReadonlyMap<string, bigint> {
   );
 }
 
-/** One text for each content. Spaces and accents of a title may be written in several ways. */
+/** Returns a comparison key, with the title's spaces and Unicode form normalised. */
 export function contentKey({ kind, day, title, currency, cost, net }: Content): string {
   const called = title.normalize("NFC").replaceAll(/\s+/g, " ").trim();
   const members = [...net].map(([id, minor]) => `${id} ${minor}`).sort();

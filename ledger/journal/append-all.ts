@@ -18,9 +18,9 @@ const appendJournals = `
   order by place`;
 
 /**
- * Appends many journals in the caller's transaction, of whatever groups: all or none, in their order,
- * with one statement a table. Answers as `append` does for each, or with why the first that was
- * refused was. It waits for the locks of all groups and holds them until the transaction ends.
+ * Appends journals of any groups in the caller's transaction: all or none, in order, with one statement per
+ * table. Returns what `append` would for each, or the first problem. Holds the locks of all their groups until
+ * the transaction ends.
  */
 export async function appendAll(
   session: Session,
@@ -32,7 +32,7 @@ export async function appendAll(
     if (problem !== undefined) return refused(problem);
   }
   const answers = new Map<JournalDraft, Appended>();
-  // Who tells one key twice in a batch finds it known the second time.
+  // A key that occurs twice goes into a later pass, which finds it stored.
   for (let rest = drafts; rest.length > 0; ) {
     const { first, again } = byFirstTelling(rest);
     const problem = await appendDistinct(session, first, { stamps, answers });
@@ -44,7 +44,7 @@ export async function appendAll(
 
 type Answering = { readonly stamps: Stamps; readonly answers: Map<JournalDraft, Appended> };
 
-/** A journal that gets this id, and was recorded at this moment. */
+/** A draft with its journal id and recording time. */
 export type Stamped = {
   readonly draft: JournalDraft;
   readonly journal: string;
@@ -52,8 +52,8 @@ export type Stamped = {
 };
 
 /**
- * Appends journals that have their ids and whose keys the ledger did not know a moment ago: all, or none when
- * another group took a key meanwhile. What one alone costs least is what one gets.
+ * Appends stamped journals whose keys the caller found unused: all, or none if another group took a key
+ * meanwhile. A single journal takes the cheaper `append`.
  */
 export async function appendStamped(
   session: Session,
@@ -73,7 +73,10 @@ export async function appendStamped(
   return taken === undefined ? done(undefined) : refused(await conflict(session, taken.draft));
 }
 
-/** The function writes nothing when it knows a key: what is left then is offered without those. */
+/**
+ * Appends drafts with distinct keys. `append_journals` writes nothing if it knows a key, so the new drafts are
+ * then sent again.
+ */
 async function appendDistinct(
   session: Session,
   drafts: readonly JournalDraft[],

@@ -45,10 +45,9 @@ const appendJournal = `
   )`;
 
 /**
- * Appends a journal with its postings and moves the balances, in the caller's transaction. Appending
- * the same again answers with the journal that stands; another journal under the same key is
- * refused, with the first field that differs. A transaction in which this refuses can only be rolled
- * back.
+ * Appends a journal with its postings and moves the balances, in the caller's transaction. A repeat returns
+ * the stored journal. Different content under the same key is refused, with the first field that differs.
+ * After a refusal the caller must roll back.
  */
 export async function append(
   session: Session,
@@ -91,7 +90,7 @@ function parametersOf(draft: JournalDraft, stamps: Stamps): readonly SqlParamete
   ];
 }
 
-/** Why a journal with the key of this draft, which the ledger has, is not the draft's. */
+/** Describes how a draft differs from the stored journal with its key. */
 export async function conflict(session: Session, draft: JournalDraft): Promise<AppendProblem> {
   const stored = await journalWithKey(session, draft.key);
   const difference = stored && firstDifference(stored, draft);
@@ -107,7 +106,7 @@ const overflowSchema = z.object({
   amount: z.string().transform(BigInt),
 });
 
-/** The rows of a statement that moves balances, or which of them it would have moved too far. */
+/** Awaits a statement that moves balances, and returns an overflow as a problem. */
 export async function inRange(
   rows: Promise<readonly Row[]>,
 ): Promise<Outcome<readonly Row[], AppendProblem>> {

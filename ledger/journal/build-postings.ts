@@ -19,13 +19,12 @@ export type PostingProblem =
   | { readonly code: "same_member"; readonly member: string }
   | { readonly code: "not_positive"; readonly amount: bigint };
 
-/** Events that bring lines of their own; the others take lines back that the ledger has. */
+/** Events that create postings, as opposed to reversing stored ones. */
 export type FactEvent = Exclude<
   Event,
   { readonly type: `${string}.deleted` | `${string}.reversed` }
 >;
 
-/** Whether an event brings lines of its own. */
 export function isFact(event: Event): event is FactEvent {
   return !/\.(?:deleted|reversed)$/.test(event.type);
 }
@@ -33,8 +32,8 @@ export function isFact(event: Event): event is FactEvent {
 type Lines = Outcome<readonly Line[], PostingProblem>;
 
 /**
- * The lines of the journal that an event makes, in an order that depends on the event alone. This is
- * the first guard for zero: it refuses before any transaction is opened.
+ * Builds an event's journal lines in a deterministic order. This is the first check that they sum to zero, and
+ * needs no transaction.
  */
 export function buildPostings(event: FactEvent): Lines {
   const lines = linesOf(event);
@@ -43,12 +42,12 @@ export function buildPostings(event: FactEvent): Lines {
   return problem === undefined ? lines : refused(problem);
 }
 
-/** The lines that take these back: the same members and kinds, every amount negated. */
+/** Returns the lines that take these back: the same members and kinds, every amount negated. */
 export function negated(lines: readonly Line[]): readonly Line[] {
   return lines.map((line) => ({ ...line, amount: toMinor(-line.amount) }));
 }
 
-/** Why these lines may not become a journal, or undefined. Sums are per currency. */
+/** Returns why these lines may not become a journal, or undefined. Sums are per currency. */
 export function imbalance(lines: readonly Line[]): PostingProblem | undefined {
   if (lines.length === 0) return { code: "no_lines" };
   const sums = new Map<string, bigint>();
@@ -82,7 +81,7 @@ function linesOf(event: FactEvent): Lines {
   }
 }
 
-/** What goes one way in one currency and comes back in the other: each cancels out by itself. */
+/** Builds the lines of an exchange: one balanced pair per currency. */
 function exchangeLines({
   from,
   to,
@@ -122,7 +121,7 @@ function expenseLines({
 }: Extract<FactEvent, { readonly type: "expense.created" | "expense.amended" }>): Lines {
   const { currency } = total;
   if (exponentOf(currency) === undefined) return refused({ code: "unknown_currency", currency });
-  // A debt outlives its currency, and can still be paid, exchanged or let go.
+  // Only expenses are refused: a debt in a withdrawn currency can still be paid, exchanged or forgiven.
   const ended = endedBefore(date, currency);
   if (ended !== undefined) return refused({ code: "former_currency", currency, ended });
   const payers = paid(total.minor, paidBy);
@@ -139,7 +138,7 @@ function expenseLines({
   ]);
 }
 
-/** Who pays or takes nothing has no line. Parts of an amount in range are in range. */
+/** Turns nonzero parts into lines. Parts of an amount in range are in range. */
 function toLines(parts: readonly Part[], kind: PostingKind, currency: string): readonly Line[] {
   return parts
     .filter(({ amount }) => amount !== 0n)

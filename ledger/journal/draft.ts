@@ -15,9 +15,9 @@ export type JournalDraft = {
   readonly kind: JournalKind;
   /** Derived from what happened: see keys.ts. */
   readonly key: string;
-  /** The event that tells it. */
+  /** The id of the event that caused it. */
   readonly event: string;
-  /** The day its people say, `2026-10-03`. */
+  /** The date that the user gave, such as `2026-10-03`. */
   readonly date: string;
   /** The journal it takes back. */
   readonly reverses: string | null;

@@ -1,6 +1,6 @@
 /**
- * Idempotency keys, made of nothing but ids and versions: whoever tells the same fact again, from
- * another process or after a crash, arrives at the same key.
+ * Returns an idempotency key. Keys consist only of ids and versions, so a retry from any process gets the same
+ * one.
  */
 
 export function expenseKey(expense: string, version: number): string {
@@ -19,7 +19,7 @@ export function exchangeKey(exchange: string): string {
   return `exchange:${exchange}`;
 }
 
-/** The key of the journal that takes back the journal with this key. */
+/** Returns the key of the journal that takes back the journal with this key. */
 export function reversalKey(key: string): string {
   return `${key}:reversal`;
 }

@@ -1,8 +1,8 @@
-/** Asked for at once: each question to the system costs more than hundreds of bytes. */
+/** Filled in bulk, because a system call costs more than generating hundreds of bytes. */
 const pool = new Uint8Array(4096);
 let taken = pool.length;
 
-/** Random bits of the browser or of Node. */
+/** Returns `count` cryptographically random bits. */
 export function randomBits(count: number): bigint {
   const length = Math.ceil(count / 8);
   if (taken + length > pool.length) {

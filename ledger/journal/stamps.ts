@@ -2,7 +2,7 @@ import type { Event, Events } from "@receipts/formats/events.ts";
 import type { Clock, RandomBits } from "./uuidv7.ts";
 import { seededBits, uuidv7Maker } from "./uuidv7.ts";
 
-/** What a journal gets from outside: when it was recorded, and what it is called. */
+/** The source of journals' timestamps and ids. */
 export type Stamps = {
   /** `2026-10-03T09:12:00.000Z` */
   readonly now: () => string;
@@ -10,7 +10,6 @@ export type Stamps = {
   readonly newId: () => string;
 };
 
-/** Stamps from a clock and a source of randomness, for as long as the program runs. */
 export function stampsFrom(clock: Clock, random: RandomBits): Stamps {
   return {
     now: () => new Date(clock()).toISOString(),
@@ -19,8 +18,8 @@ export function stampsFrom(clock: Clock, random: RandomBits): Stamps {
 }
 
 /**
- * Which stamps each event of a file gets. A replay stands at the event's own time and draws from the
- * seed and the event's id: its journals are called the same whatever comes before or after it.
+ * Returns the stamps for each event of a file. A replay uses the event's time and seeds ids with the event's
+ * id, so its journal ids do not depend on other events.
  */
 export function stampsFor(events: Events, live: Stamps): (event: Event) => Stamps {
   const { replay } = events;

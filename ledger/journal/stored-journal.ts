@@ -14,7 +14,7 @@ const journalsByKey = `
   where j.idempotency_key = any($1::text[])
   order by j.idempotency_key, p.line`;
 
-/** The journal with this key and its lines in their order, or undefined. */
+/** Reads the journal with this key and its lines in their order, or undefined. */
 export async function journalWithKey(
   session: Session,
   key: string,
@@ -22,7 +22,7 @@ export async function journalWithKey(
   return (await journalsWithKeys(session, [key])).get(key);
 }
 
-/** Those of the journals with these keys that the ledger has, by key. */
+/** Reads the stored journals with these keys. */
 export async function journalsWithKeys(
   session: Session,
   keys: readonly string[],
@@ -55,7 +55,7 @@ function lineOf(row: Row): Line {
   };
 }
 
-/** A field in which two tellings of one journal part. Text, since it is for a person to read. */
+/** A field in which two versions of a journal differ, formatted for a message. */
 export type Difference = {
   readonly field: string;
   readonly stored: string;
@@ -63,8 +63,8 @@ export type Difference = {
 };
 
 /**
- * The first field in which a draft says something else than the journal with its key; undefined when
- * they say the same. Which event told it does not matter: a retry may come with a new one.
+ * Returns the first field in which a draft differs from the stored journal, if any. Ignores the event id: a
+ * retry may have a new one.
  */
 export function firstDifference(
   stored: JournalDraft,

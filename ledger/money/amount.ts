@@ -26,8 +26,8 @@ export function parseAmount(text: string, currency: string): Outcome<Minor, Mone
 }
 
 /**
- * Minor units as people write them, without the currency: `1,160.00`. With commas between thousands
- * and the point, in every language. Throws for what is no currency: ask `exponentOf` first.
+ * Formats minor units as `1,160.00` in every language. Throws for an unknown currency: check with `exponentOf`
+ * first.
  */
 export function formatAmount(minor: bigint, currency: string): string {
   const exponent = exponentOf(currency);

@@ -1,4 +1,4 @@
-/** Who takes part, and how much of the total falls to them in proportion to the others. */
+/** A member's relative share of a total. */
 export type Weight = { readonly member: string; readonly weight: bigint };
 
 export type Part = { readonly member: string; readonly amount: bigint };
@@ -18,9 +18,9 @@ export function apportion(total: bigint, weights: readonly Weight[]): readonly P
 }
 
 /**
- * The same, but whose part is rounded up is decided by `turn`, the id of what is shared (a UUID). Over many
- * of them each member bears what an exact division would have given them: the odds of an extra unit are the
- * size of a member's remainder. (Systematic sampling, Madow 1949.)
+ * Like `apportion`, but `turn`, the UUID of the expense, decides whose part is rounded up. A member's chance
+ * of an extra unit equals their remainder, so rounding evens out over many expenses. (Systematic sampling,
+ * Madow 1949.)
  */
 export function apportionInTurns(
   total: bigint,
@@ -32,7 +32,7 @@ export function apportionInTurns(
 
 type Quotas = {
   readonly size: bigint;
-  /** All weights together. A remainder is a part of a unit, counted in this many parts. */
+  /** The sum of the weights, and the denominator of each remainder. */
   readonly whole: bigint;
   readonly quotas: readonly Quota[];
 };
@@ -58,7 +58,7 @@ function rounded(
     .sort((a, b) => (a.member < b.member ? -1 : 1));
 }
 
-/** Each remainder is less than one unit, so what is left is fewer units than members with one. */
+/** Picks the members with the largest remainders, one for each unit left over. */
 function membersWithAnExtraUnit(size: bigint, quotas: readonly Quota[]): ReadonlySet<string> {
   let left = quotas.reduce((rest, { floor }) => rest - floor, size);
   const extra = new Set<string>();
@@ -93,8 +93,8 @@ function membersInTurn(whole: bigint, quotas: readonly Quota[], turn: string): R
 }
 
 /**
- * A place from 0 to below `whole`, evenly spread for ids that are random and for ids that count up: each next
- * one is a golden section further, by a step that comes to every place before it comes to one again.
+ * Maps an id evenly to [0, whole), for random and for consecutive ids. The step is near the golden section and
+ * coprime to `whole`, so it visits every value before repeating.
  */
 function firstMark(whole: bigint, turn: string): bigint {
   let step = (whole * 618_034n) / 1_000_000n;

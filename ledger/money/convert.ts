@@ -36,7 +36,7 @@ export function convert(
   return done({ currency: to, minor: value });
 }
 
-/** A positive decimal, with up to thirty digits on either side of the point. */
+/** Parses a positive decimal, with up to thirty digits on either side of the point. */
 function parseRate(text: string): Rate | undefined {
   const digits = /^(\d{1,30})(?:\.(\d{1,30}))?$/.exec(text);
   if (digits === null) return undefined;
@@ -45,7 +45,7 @@ function parseRate(text: string): Rate | undefined {
   return value === 0n ? undefined : { digits: value, scale: 10n ** BigInt(fraction.length) };
 }
 
-/** Divides by a positive number, to a whole one. */
+/** Divides by a positive divisor and rounds to an integer. */
 function divide(dividend: bigint, divisor: bigint, rounding: Rounding): bigint {
   const size = dividend < 0n ? -dividend : dividend;
   const floor = size / divisor;

@@ -77,17 +77,14 @@ const EXPONENTS: ReadonlyMap<string, bigint> = new Map(
   ),
 );
 
-/**
- * How many decimals a currency has (JPY 0, INR 2, KWD 3), also a former one; undefined for what is no
- * currency.
- */
+/** Returns the decimals of a current or former currency (JPY 0, INR 2, KWD 3), or undefined for an unknown code. */
 export function exponentOf(currency: string): bigint | undefined {
   const exponent = EXPONENTS.get(currency);
   if (exponent !== undefined || !ENDS.has(currency)) return exponent;
   return FORMER_WITHOUT_DECIMALS.has(currency) ? 0n : 2n;
 }
 
-/** The month in which a currency had ended before this day, such as `2022-12`; undefined while it is in use. */
+/** Returns the month of a currency's withdrawal, such as `2022-12`, if that was before `day`. */
 export function endedBefore(day: string, currency: string): string | undefined {
   const month = ENDS.get(currency);
   return month !== undefined && month < day.slice(0, month.length) ? month : undefined;
@@ -95,12 +92,12 @@ export function endedBefore(day: string, currency: string): string | undefined {
 
 type Currency = { readonly code: string; readonly exponent: bigint };
 
-/** Every currency that is in use with its decimals, by code. */
+/** Lists every currency that is in use with its decimals, by code. */
 export function currencies(): readonly Currency[] {
   return listed([...EXPONENTS.keys()]);
 }
 
-/** Every former currency with its decimals, by code. */
+/** Lists every former currency with its decimals, by code. */
 export function formerCurrencies(): readonly Currency[] {
   return listed([...ENDS.keys()]);
 }

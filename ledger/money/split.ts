@@ -11,10 +11,9 @@ type Parts = Outcome<readonly Part[], MoneyProblem>;
 const PARTS_PER_PERCENT = 1_000_000n;
 
 /**
- * What falls to each member of a total, in minor units, by member id. The parts add up to the total
- * exactly, whatever the mode; a negative total (a refund) is shared like its positive twin. Members
- * whose part is zero stay in the list. What does not divide goes by turns where the split says so: the
- * id of the expense decides whose turn it is.
+ * Splits a total into minor units per member, sorted by id and including zeros. The parts add up exactly in
+ * every mode, and a refund is split like the positive amount. With `in_turns`, the expense's id decides who
+ * gets the remainder.
  */
 export function split(total: bigint, how: Split, expense: string): Parts {
   if (total === 0n) return refused({ code: "nothing_to_share" });
@@ -105,7 +104,7 @@ function exact(
   return allOfOneSign(total, parts);
 }
 
-/** An equal share each, of what is left when everybody's own surcharge or discount is set aside. */
+/** Sets each member's surcharge or discount aside and splits the rest equally. */
 function adjusted(
   total: bigint,
   { among, adjustments }: Extract<Split, { readonly mode: "adjustments" }>,

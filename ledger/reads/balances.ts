@@ -18,15 +18,15 @@ const before = `
 
 /** Null: without that limit. */
 export type Until = {
-  /** The end of a day on which things happened. */
+  /** Counts entries dated up to and including this day. */
   readonly asOf: string | null;
-  /** A moment at which the ledger knew things: what it would have answered then. */
+  /** Counts journals recorded up to this instant. */
   readonly recordedUntil: string | null;
 };
 
 /**
- * What the group owes each member, per currency: from the balances table, or, until a day or a
- * moment, from the postings of everything that happened or was recorded until then. Of one group, or of all.
+ * Reads what one group or each owes its members, per currency: from the balances table, or from the postings
+ * when a time limit is given.
  */
 export async function readBalances(
   database: Database,

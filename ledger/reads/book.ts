@@ -59,7 +59,7 @@ const balancesQuery = (where: string) => `
   from balances ${where}
   order by group_id, member_id, currency collate "C"`;
 
-/** Everything that is booked, and what the balances table says, in one snapshot. */
+/** Reads journals and stored balances in one snapshot. */
 export function readBook(database: Database, extent: Extent = {}): Promise<Book> {
   return database.transaction("snapshot", async (session) => {
     const groups = await groupsOf(session, extent);
@@ -106,7 +106,7 @@ async function groupsOf(session: Session, extent: Extent): Promise<BookGroup[]> 
   });
 }
 
-/** Asks for a part with a condition that an index answers; the whole has none. */
+/** Reads the rows of an extent. A partial extent adds a WHERE clause. */
 async function rowsOf(session: Session, { group, journals: some }: Extent) {
   const ofGroup = group === undefined ? [] : [group];
   const where = group === undefined ? "" : "where group_id = $1::uuid";

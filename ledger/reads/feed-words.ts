@@ -1,7 +1,7 @@
 import type { Feed } from "@receipts/formats/feed.ts";
 import { amountText } from "../report/words.ts";
 
-/** What there is to tell of a journal. */
+/** The values from a journal that a feed sentence uses. */
 export type Told = {
   readonly title: string;
   /** In minor units; negative for a refund. */
@@ -84,7 +84,7 @@ function names(people: readonly string[]): string {
   return people.join("・");
 }
 
-/** The size alone: the verb says which way it went. */
+/** Formats the absolute amount. The sentence's verb gives the direction. */
 function amount({
   total,
   currency,

@@ -4,7 +4,7 @@ import { amountText } from "../report/words.ts";
 import type { FeedWords, Told } from "./feed-words.ts";
 import { feedWords } from "./feed-words.ts";
 
-/** What happened, as sentences in the order in which the ledger learned it. */
+/** Describes a book in sentences, in recording order. */
 export function feedOf(book: Book, language: Feed["language"]): Feed {
   const words = feedWords[language];
   return {
@@ -22,7 +22,7 @@ type Entry = Feed["groups"][number]["entries"][number];
 /** What one event made: a journal, or a reversal and the version that takes its place. */
 type Telling = { readonly first: BookJournal; readonly next: BookJournal | undefined };
 
-/** A reversal and the version that replaces it are one thing that happened: an amendment. */
+/** Groups journals into entries. A reversal and the version that replaces it form one amendment. */
 function tellings(journals: readonly BookJournal[]): readonly Telling[] {
   const found: Telling[] = [];
   const taken = new Set<string>();
@@ -75,13 +75,13 @@ function sentence(facts: Told, { kind }: BookJournal, words: FeedWords): string 
   }
 }
 
-/** Who gave and who used, told as the journal was before anything took it back. */
+/** Extracts a sentence's values from a journal. For a reversal they describe the original. */
 function told(group: BookGroup, journal: BookJournal): Told {
   const names = new Map(group.members.map(({ member, name }) => [member, name]));
   const nameOf = (member: string) => names.get(member) ?? member;
   const sign = journal.reverses === null ? 1n : -1n;
   const currency = journal.postings[0]?.currency ?? "";
-  // What comes back in an exchange is in another currency, and told beside the rest.
+  // The second currency of an exchange is reported separately.
   const postings = journal.postings.filter((posting) => posting.currency === currency);
   const back = journal.postings.find((posting) => posting.currency !== currency);
   const giving = postings.filter(({ kind }) =>

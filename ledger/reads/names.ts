@@ -1,7 +1,7 @@
 import type { Database } from "../store/database.ts";
 import { textOf } from "../store/row.ts";
 
-/** What people call groups and members. Ids that nobody named are their own names. */
+/** Looks up names of groups and members, falling back to the id. */
 export type Names = {
   readonly group: (id: string) => string;
   readonly member: (id: string) => string;

@@ -3,8 +3,8 @@ import type { Database } from "../store/database.ts";
 import { textOf, textOrNull, wholeOf } from "../store/row.ts";
 
 /**
- * What members really paid each other, per pair and currency. A reversal takes its settlement out;
- * a write-off moves the same amounts and nobody paid, so only lines of settlements are read.
+ * Reads what members really paid each other, per pair and currency. A reversal takes its settlement out; a
+ * write-off moves the same amounts and nobody paid, so only lines of settlements are read.
  */
 export async function readPaid(
   database: Database,

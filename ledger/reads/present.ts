@@ -7,7 +7,7 @@ import * as z from "zod";
 import type { Database, Row } from "../store/database.ts";
 import { countOf, textOf, truthOf, wholeOf } from "../store/row.ts";
 
-/** An expense as its newest version says it, and what has become of payments. */
+/** The current state of expenses and settlements. */
 export type Present = {
   readonly expenses: readonly PresentExpense[];
   readonly settlements: readonly PresentSettlement[];
@@ -53,7 +53,7 @@ const settlementsQuery = `
   left join settlement_reversals as r using (settlement_id)
   order by s.event_date, s.settlement_id`;
 
-/** What the application holds to be the case: what can still be amended, deleted or taken back. */
+/** Reads the application's current records, to offer them for amending, deleting or reversing. */
 export function readPresent(database: Database): Promise<Present> {
   return database.transaction("snapshot", async (session) => ({
     expenses: (await session.query(expensesQuery)).map(expenseOf),
@@ -112,7 +112,7 @@ const outboxQuery = `
   from outbox as o
   order by o.epoch, o.inserted_xid, o.event_id`;
 
-/** The outbox in the order in which a relay reads it. */
+/** Reads the outbox in the order in which a relay reads it. */
 export async function readOutbox(database: Database): Promise<readonly OutboxEntry[]> {
   const rows = await database.transaction("snapshot", (session) => session.query(outboxQuery));
   return rows.map((row) => ({

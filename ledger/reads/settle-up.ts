@@ -14,10 +14,10 @@ export type Plan = { readonly method: "exact" | "greedy"; readonly parts: readon
 const EXACT_MAX = 16;
 
 /**
- * Payments after which all balances, which add up to 0, are 0. People whose balances cancel out among
- * themselves need one payment less than they are, so the fewest payments come from the most such
- * parts, found over all subsets (Verhoeff, "Settling Multiple Debts Efficiently", 2004). Beyond
- * `EXACT_MAX` people only pairs that cancel out are taken apart. The order of `balances` does not matter.
+ * Plans payments that clear all balances, which must sum to 0. A subset of n people that cancels out needs n −
+ * 1 payments, so the best plan has the most such subsets (Verhoeff, "Settling Multiple Debts Efficiently",
+ * 2004). Beyond `EXACT_MAX` people, only cancelling pairs are separated. The order of `balances` does not
+ * matter.
  */
 export function settleUp(balances: readonly Open[]): Plan {
   const open = balances
@@ -37,8 +37,8 @@ export function settleUp(balances: readonly Open[]): Plan {
 }
 
 /**
- * Take people out of a set one by one: how many times on the best way down is what is left zero?
- * `most[set]` is that number, from the smaller sets to the larger.
+ * Partitions people into the most subsets that sum to zero. `most[set]` is the highest number of zero sums met
+ * while removing the set's people one by one.
  */
 function mostParts(open: readonly Open[]): readonly (readonly Open[])[] {
   const size = 2 ** open.length;
@@ -97,7 +97,7 @@ function pairsFirst(open: readonly Open[]): readonly (readonly Open[])[] {
   return left.length === 0 ? parts : [...parts, left];
 }
 
-/** The largest debt goes to the largest claim, until nothing is left: each payment clears somebody. */
+/** Pays the largest claim from the largest debt until none is left. Each payment clears a balance. */
 function paymentsWithin(part: readonly Open[]): readonly Payment[] {
   const left = new Map(part.map(({ member, minor }) => [member, minor]));
   const payments: Payment[] = [];
@@ -123,7 +123,7 @@ function compare(a: bigint, b: bigint): number {
   return a < b ? -1 : 1;
 }
 
-/** A plan per group and currency, for the balances as they stand. */
+/** Returns a plan per group and currency, for the balances as they stand. */
 export function settleUpOf({ groups }: Balances): SettleUp {
   return {
     schema: "evenly.settle-up/1",

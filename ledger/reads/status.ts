@@ -26,7 +26,7 @@ const horizonQuery = `
     (select count(*) from waiting_events) as waiting,
     (select count(*) from parked_events) as parked`;
 
-/** Whose transaction ids hold the watermark back: of every database of the cluster. */
+/** Selects the transactions, in any database of the cluster, that hold the watermark back. */
 const holdersQuery = `
   select *
   from (
@@ -45,8 +45,8 @@ const holdersQuery = `
   order by since_ms desc, pid`;
 
 /**
- * How far the relay is behind, and what holds it: asked as whoever opened the database, since the
- * application is not told what others do. Ages are by the server's clock.
+ * Reads the relay's lag and the transactions that cause it. Runs as the login, because the application's role
+ * cannot see other sessions. Ages use the server's clock.
  */
 export function readStatus(database: Database): Promise<Status> {
   return database.transaction("owner", async (session) => {

@@ -3,7 +3,7 @@ import { OLDEST_READ } from "../store/find-ledger.ts";
 import type { MigrationProblem } from "../store/migrate.ts";
 import { sqlStateOf } from "../store/sql-state.ts";
 
-/** Why a database cannot be read as a ledger, and what to do about it. */
+/** Explains why a database cannot be read as a ledger, and what to do about it. */
 export function findWords(problem: FindProblem): string {
   switch (problem.code) {
     case "no_ledger": {
@@ -20,7 +20,7 @@ export function findWords(problem: FindProblem): string {
   }
 }
 
-/** Why a database was not migrated. */
+/** Explains why a database was not migrated. */
 export function migrationWords(problem: MigrationProblem): string {
   switch (problem.code) {
     case "newer":
@@ -34,23 +34,20 @@ export function migrationWords(problem: MigrationProblem): string {
   }
 }
 
-/** Why this login may not migrate, from what the server said, and who has to do what. */
+/** Explains a permission error during migration, and who can fix it. */
 export function mayNotMigrateWords(said: string): string {
   const advice = migratingAdvice.find(([sign]) => sign.test(said))?.[1];
   return `this login may not migrate the ledger: ${said}. ${advice}`;
 }
 
-/** Why a server could not be opened, and what to do about it. */
+/** Explains why a server could not be opened, and what to do about it. */
 export function unreachableWords(error: unknown): string {
   const why = messageOf(error);
   const advice = openingAdvice.find(([sign]) => sign.test(`${codeOf(error)} ${why}`))?.[1];
   return `cannot reach the database: ${why}${advice === undefined ? "" : `. ${advice}`}`;
 }
 
-/**
- * What a server that was open has against a statement, and what to do about it. Undefined for any other
- * error: that one is a fault of evenly.
- */
+/** Explains a known server error, with advice. Returns undefined for any other error, which is a bug in evenly. */
 export function serverWords(error: unknown): string | undefined {
   const sign = `${codeOf(error)} ${messageOf(error)}`;
   const advice = workingAdvice.find(([state]) => state.test(sign))?.[1];
@@ -59,7 +56,7 @@ export function serverWords(error: unknown): string | undefined {
 
 type Advice = readonly (readonly [sign: RegExp, advice: string])[];
 
-/** Creating a role, or giving it to who migrates, takes a right over that role. */
+/** Advice by the object that the permission error names. */
 const migratingAdvice: Advice = [
   [
     / role/,
@@ -69,7 +66,7 @@ const migratingAdvice: Advice = [
   [/./, "Let the ledger's owner run `evenly migrate`"],
 ];
 
-/** By the code of the system or of the server, and by the driver's words where it has no code. */
+/** Advice by system error code or SQLSTATE, or by the driver's message where it has no code. */
 const openingAdvice: Advice = [
   [
     /^(ECONNREFUSED|ENOENT|ETIMEDOUT|EHOSTUNREACH|ENETUNREACH)/,
@@ -110,7 +107,7 @@ function codeOf(error: unknown): string {
   return error instanceof Error && "code" in error ? String(error.code) : "-";
 }
 
-/** A host with several addresses fails with an error for each, and none of its own. */
+/** Returns an error's message. A host with several addresses fails with one nested error each. */
 function messageOf(error: unknown): string {
   if (error instanceof AggregateError) return [...new Set(error.errors.map(messageOf))].join(", ");
   return error instanceof Error ? error.message || error.name : String(error);

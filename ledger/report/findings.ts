@@ -6,14 +6,14 @@ import { amountText } from "./words.ts";
 export type Finding = {
   /** The list of `evenly.verification/1` that it stands in. */
   readonly code: string;
-  /** What findings of its kind stand below in a report: a currency, or the part of the history. */
+  /** The report heading: a currency, or a part of the history. */
   readonly heading: string;
   /** The id of what is wrong, or the name of a guard or a currency. */
   readonly place: string;
   readonly message: string;
 };
 
-/** All that was found, in sentences: what is wrong with the money by currency, then with its history. */
+/** Lists all findings as sentences: amounts by currency first, then history. */
 export function findingsOf(verification: Verification, names: Names): readonly Finding[] {
   return [
     ...moneyFindings(verification, names),
@@ -116,7 +116,7 @@ function historyFindings({ deep }: Verification, names: Names): readonly Finding
   ];
 }
 
-/** Findings of one kind, each by its place and its sentence. */
+/** Builds findings of one kind, each by its place and its sentence. */
 function list<Item>(
   code: string,
   heading: string,

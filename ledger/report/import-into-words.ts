@@ -5,7 +5,7 @@ import type { Told } from "../exchange/told-before.ts";
 import { importWords } from "./import-words.ts";
 import { amountText } from "./words.ts";
 
-/** Why a file does not go into a group. */
+/** Explains why a file cannot be imported into a group. */
 export function intoWords(file: string, problem: IntoProblem): string {
   switch (problem.code) {
     case "file":
@@ -33,7 +33,7 @@ function doubtWords(doubt: Doubt, group: string): string {
   }
 }
 
-/** What an import did, for people. */
+/** Summarises an import for the user. */
 export function importedText(
   { group, isNewGroup, joining, events, known, gone }: Plan,
   dropped: boolean,

@@ -2,7 +2,7 @@ import { inMessage } from "@receipts/formats/message-text.ts";
 import type { ImportProblem, RowProblem } from "../exchange/import-problem.ts";
 import { amountText } from "./words.ts";
 
-/** Why a file was not imported: the rows that cannot be taken, each on a line of its own. */
+/** Explains why a file was not imported, with one line per invalid row. */
 export function importWords(file: string, problem: ImportProblem): string {
   switch (problem.code) {
     case "empty":
@@ -26,7 +26,7 @@ export function importWords(file: string, problem: ImportProblem): string {
   }
 }
 
-/** So many are named; whoever mends these finds the others. */
+/** The most invalid rows that one message lists. */
 const namedMax = 100;
 
 function rowsWords(file: string, rows: readonly RowProblem[]): string {

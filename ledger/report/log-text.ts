@@ -15,7 +15,7 @@ export function logText(logs: readonly Log[]): string {
   return [...(lines.length === 0 ? ["nothing is written yet"] : lines), ""].join("\n");
 }
 
-/** A sum as people write one: the amounts below each other, and what they add up to at the end. */
+/** Formats each balance as a column of amounts above their sum. */
 export function whyText(reasons: readonly Reason[]): string {
   const lines = reasons.flatMap(({ name, groupName, text, currency, parts }) => {
     const amounts = parts.map(({ minor }) => amountText(minor, currency));

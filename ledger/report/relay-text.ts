@@ -16,7 +16,7 @@ export function parkedText(events: readonly ParkedEvent[]): string {
   return [...(lines.length === 0 ? ["nothing is parked"] : lines), ""].join("\n");
 }
 
-/** Why an event is parked, and what a person can do. */
+/** Explains why an event is parked, and what a person can do. */
 export function parkedAdvice({ event, reason }: ParkedEvent): string {
   const why = reasons.get(reason) ?? `the ledger did not take it (${reason})`;
   return `Parked because ${why}. \`evenly parked retry ${event}\` hands it over again, and \`evenly parked drop ${event} --because WHY\` leaves it out for good.\n`;
@@ -39,7 +39,7 @@ export function retriedText(retried: readonly Retried[]): string {
   return [...lines, ""].join("\n");
 }
 
-/** The outbox, what waits, and who holds the watermark, in sentences. */
+/** Describes the outbox, what waits, and who holds the watermark, in sentences. */
 export function statusText(status: Status): string {
   const { undelivered, oldestMs, waiting, parked, epoch, oldestRunning, next } = status;
   const age = oldestMs === null ? "" : `, the oldest for ${oldestMs} ms`;
@@ -61,7 +61,7 @@ function holderText(holder: Status["holders"][number]): string {
   return `held by ${who} ${where}: ${state ?? "running"}, ${since}`;
 }
 
-/** Why a restored ledger hands nothing over, and what can be done. */
+/** Explains why a restored ledger hands nothing over, and what can be done. */
 export function foreignWords({ code, outbox, cluster }: ForeignIds): string {
   return [
     code === "another_cluster"

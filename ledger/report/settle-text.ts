@@ -10,7 +10,7 @@ export function paidText({ asOf, groups }: Paid): string {
   return [...heading, ...(lines.length === 0 ? ["nobody paid anybody"] : lines), ""].join("\n");
 }
 
-/** The payments, and why there are no fewer. */
+/** Describes the payments, and why there are no fewer. */
 export function settleUpText({ groups }: SettleUp): string {
   const lines = groups.flatMap(({ group, name, plans }) => [
     name ?? group,

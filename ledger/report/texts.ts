@@ -6,7 +6,7 @@ import type { Application } from "../delivery/apply.ts";
 import type { Names } from "../reads/names.ts";
 import { amountText, inWords } from "./words.ts";
 
-/** What became of each event, as it travels. */
+/** Converts the outcomes to an `evenly.application/1` document. */
 export function applicationsOf(applications: readonly Application[]): Applications {
   return {
     schema: "evenly.application/1",
@@ -52,7 +52,7 @@ export function applicationsText({ events }: Applications): string {
   ].join("\n");
 }
 
-/** Whether all that an event says was in the ledger before. */
+/** Returns whether the event added no new journal. */
 function isKnown({ outcome, journals }: Applications["events"][number]): boolean {
   return outcome === "applied" && journals.every(({ replayed }) => replayed);
 }
@@ -98,7 +98,7 @@ export function feedText({ groups }: Feed): string {
   return [...lines, ""].join("\n");
 }
 
-/** Names to the left, amounts to the right. */
+/** Aligns names to the left, amounts to the right. */
 function columns(rows: readonly (readonly [string, string])[]): readonly string[] {
   const width = (column: 0 | 1) => Math.max(0, ...rows.map((row) => [...row[column]].length));
   return rows.map(([left, right]) => {

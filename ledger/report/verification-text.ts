@@ -3,7 +3,7 @@ import { findingCount } from "@receipts/formats/verification.ts";
 import type { Names } from "../reads/names.ts";
 import { findingsOf } from "./findings.ts";
 
-/** A verification for people: each kind of finding below its heading. */
+/** Formats a verification, with findings grouped under headings. */
 export function verificationText(verification: Verification, names: Names): string {
   const { journals, postings, balances } = verification.scanned;
   const findings = findingsOf(verification, names);

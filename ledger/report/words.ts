@@ -5,7 +5,7 @@ import { formatAmount } from "../money/amount.ts";
 import { exponentOf } from "../money/currency.ts";
 import type { MoneyProblem } from "../money/problem.ts";
 
-/** One sentence on why the ledger did not do what it was asked, without a full stop. */
+/** Describes a problem in one sentence without a full stop. */
 export function inWords(problem: RecordProblem | ParkReason): string {
   switch (problem.code) {
     case "unknown_group":
@@ -54,7 +54,7 @@ function postingWords(problem: PostingProblem): string {
   }
 }
 
-/** Why an amount could not be read, converted or shared. */
+/** Explains why an amount could not be read, converted or shared. */
 export function moneyWords(problem: MoneyProblem): string {
   switch (problem.code) {
     case "unknown_currency":
@@ -96,7 +96,7 @@ export function moneyWords(problem: MoneyProblem): string {
   }
 }
 
-/** An amount with its currency, `1,160.00 INR`; minor units where the currency is none we know. */
+/** Formats an amount as `1,160.00 INR`, or in minor units if the currency is unknown. */
 export function amountText(minor: bigint, currency: string): string {
   return exponentOf(currency) === undefined
     ? `${minor} minor ${currency}`

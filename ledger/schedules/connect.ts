@@ -1,7 +1,7 @@
 import pg from "pg";
 import type { Connection } from "./execute-schedule.ts";
 
-/** Opens connections to a server, each a process of its own there. Values come as text. */
+/** Returns a function that opens a new connection. Values come as text. */
 export function connectorTo(url: string): () => Promise<Connection> {
   return async () => {
     const client = new pg.Client({
@@ -9,7 +9,7 @@ export function connectorTo(url: string): () => Promise<Connection> {
       application_name: "evenly",
       types: { getTypeParser: () => (text: string) => text },
     });
-    // A connection that breaks fails the query that it is at.
+    // A broken connection is reported by the query that fails.
     client.on("error", () => undefined);
     await client.connect();
     const run: Connection["run"] = async (sql) => {

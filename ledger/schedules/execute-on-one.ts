@@ -8,14 +8,13 @@ import { observe, otherState, statementsOf } from "./scenario-database.ts";
 export type ExecutedOnOne = {
   /** After each step that was taken; `undefined` while a transaction is open, which others cannot look into. */
   readonly states: readonly (readonly HeldValue[] | undefined)[];
-  /** Where the database first did other than the schedule says, or what failed; `undefined` for the same. */
+  /** The first failure or deviation from the schedule, if any. */
   readonly difference: string | undefined;
 };
 
 /**
- * Takes the steps of a schedule on the only connection of a database, one after the other, in a schema
- * of their own. That is faithful as long as no operation acts while the transaction of another is open
- * (throws where one does), and keeps nothing in its session: what it has to remember is in tables.
+ * Runs a schedule on a single connection, in a temporary schema. Throws if an operation acts during another's
+ * transaction. Operations must keep their state in tables, not in the session.
  */
 export async function executeOnOne(
   run: RunStatement,
@@ -63,7 +62,7 @@ async function follow(
   return { states, difference: undefined };
 }
 
-/** Runs statements in turn; says why one, or asking for them, failed. */
+/** Runs statements in order, and returns the message of the first error. */
 async function take(
   run: RunStatement,
   statements: () => readonly string[],

@@ -3,9 +3,9 @@ import type { ScenarioDatabase } from "@receipts/formats/scenario.ts";
 import type { RunStatement } from "./scenario-database.ts";
 import { observe, otherState, statementsOf } from "./scenario-database.ts";
 
-/** A connection of its own to a PostgreSQL server. */
+/** A dedicated connection to a PostgreSQL server. */
 export type Connection = {
-  /** The server's number for it. */
+  /** The backend's process id. */
   readonly process: number;
   readonly run: RunStatement;
   readonly close: () => Promise<void>;
@@ -22,20 +22,20 @@ export type Executed = Pick<InterleavingStep, "operation" | "step" | "waiting"> 
 
 export type Execution = {
   readonly steps: readonly Executed[];
-  /** Where the server first did other than the schedule says; `undefined` where it did the same. */
+  /** The server's first deviation from the schedule, if any. */
   readonly difference: string | undefined;
 };
 
-/** How often in a row a statement is seen to wait before it is believed to go on waiting. */
+/** A statement counts as blocked after this many consecutive polls. */
 const looksMax = 50;
 
-/** What waits for ever in no way that is looked for still comes to an end, as a failure that says so. */
+/** Turns a wait that polling cannot detect into a failure. */
 const statementLimit = "set statement_timeout to '20s'";
 
 /**
- * Takes the steps of a schedule on a real server: each operation has a connection of its own, and a
- * step is its statements. Operations that have to wait are made to try, and are seen to wait. `place`
- * names a schema that the schedule gets for itself, before evenly's own tables on the search path.
+ * Runs a schedule on a server, with one connection per operation. An operation that the model says is blocked
+ * is started and checked to be blocked. `place` names a temporary schema, which precedes evenly's on the
+ * search path.
  */
 export async function executeSchedule(
   connect: () => Promise<Connection>,
@@ -58,7 +58,7 @@ export async function executeSchedule(
     }
     return await follow({ observer, actors, database }, schedule);
   } finally {
-    // All at once: one that still waits goes on when the others let go.
+    // Close concurrently: a blocked connection ends only after the others release their locks.
     await Promise.all([...actors.values()].map(({ connection }) => connection.close()));
     await observer.run(`drop schema if exists ${place} cascade`);
     await observer.close();
@@ -146,7 +146,7 @@ function begin({ database }: Stage, actor: Actor): Trial {
   return trial;
 }
 
-/** Whether a step ends; false as soon as it was seen to wait that often in a row. */
+/** Waits for a step to end. Returns false once it was blocked in `looks` consecutive polls. */
 async function hasEnded(
   observer: Connection,
   { connection, trying }: Actor,

@@ -10,7 +10,7 @@ export type { ExecutedOnOne } from "./execute-on-one.ts";
 
 /** PostgreSQL in this process or page, for schedules that one connection suffices for. */
 export type OneConnection = {
-  /** As `executeOnOne`, each in a schema of its own. One at a time. */
+  /** Runs `executeOnOne` in a new schema. Calls must not overlap. */
   readonly take: (
     database: ScenarioDatabase,
     schedule: Parameters<typeof executeOnOne>[2],
@@ -18,7 +18,7 @@ export type OneConnection = {
   readonly close: () => Promise<void>;
 };
 
-/** Starts it, with evenly's tables, from what `openPglite` takes. */
+/** Starts and migrates PGlite. `from` is as for `openPglite`. */
 export async function openOneConnection({
   from,
   progress = () => undefined,

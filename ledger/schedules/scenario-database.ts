@@ -1,10 +1,10 @@
 import type { HeldValue, InterleavingStep } from "@receipts/formats/interleaving.ts";
 import type { ScenarioDatabase } from "@receipts/formats/scenario.ts";
 
-/** One statement; gives the first value of its first row as text. */
+/** Runs one statement and returns its first value as text. */
 export type RunStatement = (sql: string) => Promise<string | undefined>;
 
-/** The statements of a step. Throws when the scenario has none for it. */
+/** Returns the statements of a step. Throws when the scenario has none for it. */
 export function statementsOf(
   { steps }: ScenarioDatabase,
   { operation, step }: Pick<InterleavingStep, "operation" | "step">,
@@ -14,7 +14,7 @@ export function statementsOf(
   throw new Error(`the scenario has no statements for step ${step} of ${operation}`);
 }
 
-/** The cells that the scenario has a query for, as the tables hold them now. */
+/** Reads the cells that the scenario has a query for, as the tables hold them now. */
 export async function observe(
   run: RunStatement,
   { observe: queries }: ScenarioDatabase,
@@ -27,7 +27,7 @@ export async function observe(
   return state;
 }
 
-/** The first cell that was seen to hold something else than the model's; `undefined` for none. */
+/** Describes the first cell whose value differs from the model's, if any. */
 export function otherState(
   seen: readonly HeldValue[],
   expected: readonly HeldValue[],

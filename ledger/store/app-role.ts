@@ -2,8 +2,8 @@ import type { TransactionMode } from "./database.ts";
 import { APP_ROLE } from "./database.ts";
 
 /**
- * Roles are of a whole server, and a ledger is of one database in it. So a ledger may have a role of its
- * own for its application, named after the usual one: the one that may add journals.
+ * Selects the ledger's application role: the one that may insert journals. Roles are server-wide, so a second
+ * ledger may have its own, named with the default as a prefix.
  */
 export const ROLE_OF_LEDGER = `
   select a.grantee::regrole::text as role
@@ -16,8 +16,8 @@ export const ROLE_OF_LEDGER = `
   limit 1`;
 
 /**
- * The role for a ledger that is about to be made: the usual one, unless it serves a ledger of another owner,
- * whose logins would read this one. Who was given it with ADMIN OPTION is meant to share it.
+ * Selects the role for a new ledger. That is the default, unless it serves another owner's ledger, whose
+ * logins could then read this one. A grant WITH ADMIN OPTION counts as consent to share it.
  */
 export const ROLE_FOR_NEW_LEDGER = `
   select name as role
@@ -59,8 +59,8 @@ export const ROLE_FOR_NEW_LEDGER = `
 type Ask = (sql: string) => Promise<readonly Readonly<Record<string, unknown>>[]>;
 
 /**
- * Finds the role of an application once, and again after the owner was at work, who may have made the
- * ledger. Where there is no ledger yet it is the usual one.
+ * Returns a cached lookup of the application role. An owner's transaction clears the cache, since it may
+ * create the ledger. Without a ledger the role is the default.
  */
 export function appRoles(): (mode: TransactionMode, ask: Ask) => Promise<string | undefined> {
   let known: string | undefined;

@@ -4,7 +4,7 @@ import type { Database, Session, TransactionMode } from "./database.ts";
 /** Thrown to roll back; never seen outside. */
 const rollback = new Error("rolled back because the outcome is a problem");
 
-/** A transaction that leaves nothing behind when its outcome is a problem. */
+/** Runs a transaction, and rolls it back if its outcome is a problem. */
 export async function attempt<Value, Problem>(
   database: Database,
   mode: TransactionMode,

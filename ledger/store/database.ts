@@ -1,7 +1,4 @@
-/**
- * What a column comes back as, the same from every engine: see the conformance suite. Lists do not
- * come back: a statement gives rows.
- */
+/** A column value, identical on every engine (see the conformance suite). Arrays are not supported. */
 export type SqlValue = string | bigint | number | boolean | null | Uint8Array;
 
 /** Exact values only. A list is an array of the type that the statement casts it to. */
@@ -11,11 +8,11 @@ export type Row = Readonly<Record<string, SqlValue>>;
 
 /** A connection inside a transaction. */
 export type Session = {
-  /** One statement. Rows come in the order the engine gives them: order by explicit keys. */
+  /** Runs one statement. Row order is unspecified without ORDER BY. */
   query(sql: string, parameters?: readonly SqlParameter[]): Promise<readonly Row[]>;
-  /** Any number of statements, without parameters and without rows. */
+  /** Runs any number of statements, without parameters and without rows. */
   script(sql: string): Promise<void>;
-  /** The transaction is somebody else's, who also says how it is planned. */
+  /** The library's caller owns the transaction, so its planner settings must stay unchanged. */
   readonly isJoined?: true;
 };
 
@@ -27,11 +24,11 @@ export type Session = {
  */
 export type TransactionMode = "append" | "snapshot" | "owner";
 
-/** The one door to PostgreSQL. Everything else of the ledger is written against it. */
+/** The interface through which all of the ledger reaches PostgreSQL. */
 export type Database = {
   /**
-   * Runs `work` in a transaction of its own: commits when it returns, rolls back when it throws.
-   * A constraint that is checked at commit makes the whole call throw.
+   * Runs `work` in a new transaction: commits when it returns, rolls back when it throws. A constraint that is
+   * checked at commit makes the whole call throw.
    */
   transaction<Result>(
     mode: TransactionMode,

@@ -3,9 +3,8 @@ import { APP_ROLE } from "./database.ts";
 import { textOf } from "./row.ts";
 
 /**
- * The schema that the migrations add up to, as SQL in an order that does not depend on their
- * history: two ways to the same schema give the same text. Run on an empty database it makes that
- * schema again, without rows. The migrations' own record is left out.
+ * Returns SQL that recreates the schema, without rows or migration history. Equal schemas give equal text,
+ * however they came about.
  */
 export function describeSchema(database: Database): Promise<string> {
   return database.transaction("owner", async (session) => {

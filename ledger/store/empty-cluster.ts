@@ -1,5 +1,5 @@
 /**
- * The folder of a new PGlite as a tar, where the program was built with one: to unpack it takes a
- * quarter of the time that making one takes. Without it each process makes its own.
+ * Loads an empty PGlite cluster as a tar, which starts four times faster than initdb. The bundler supplies it;
+ * when run from source, each process runs initdb.
  */
 export const emptyCluster: (() => Promise<Blob>) | undefined = undefined;

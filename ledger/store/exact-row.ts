@@ -1,16 +1,16 @@
 import type { Row, SqlValue } from "./database.ts";
 
-/** A whole numeric, such as the sum of int8, is a BigInt; any other stays the text it is. */
+/** Parses a whole numeric, such as a sum of int8, as a BigInt. Other numerics stay text. */
 export function exactNumeric(text: string): bigint | string {
   return /^-?\d+$/.test(text) ? BigInt(text) : text;
 }
 
-/** What the engine wrote: times, dates and JSON. */
+/** Keeps the engine's text, for times, dates and JSON. */
 export function asIs(text: string): string {
   return text;
 }
 
-/** A row of a driver, which the door gives as it is. Throws on a type that no statement of ours asks for. */
+/** Returns a driver's row unchanged. Throws if a column has an unsupported type. */
 export function exactRow(row: Readonly<Record<string, unknown>>): Row {
   if (isExact(row)) return row;
   const name = Object.keys(row).find((column) => !isSqlValue(row[column]));

@@ -17,14 +17,11 @@ export type FindProblem =
   | { readonly code: "no_ledger"; readonly database: string; readonly tables: number }
   /** There is a ledger, and this login may not act as the application. */
   | { readonly code: "no_rights"; readonly login: string; readonly role: string }
-  /** Only its owner can bring it to a schema that is read. */
+  /** The schema is too old to read. Its owner has to migrate it. */
   | { readonly code: "older"; readonly name: string }
   | MigrationProblem;
 
-/**
- * Looks for a ledger and changes nothing. Answers with the name of its newest migration, or with the
- * reason why it cannot be read.
- */
+/** Returns the name of the ledger's newest migration, or why it cannot be read. Changes nothing. */
 export async function findLedger(
   database: Database,
   migrations: readonly Migration[],
@@ -47,7 +44,7 @@ export async function findLedger(
   return newest < OLDEST_READ ? refused({ code: "older", name: newest }) : done(newest);
 }
 
-/** Looks as the application, or as the login itself where there is no such role or it may not act as it. */
+/** Queries as the application role, or as the login if that role is missing or not granted. */
 async function look(database: Database): Promise<{ readonly mayAct: boolean; readonly row: Row }> {
   const facts = async (session: Session) => onlyRow(await session.query(factsQuery));
   try {

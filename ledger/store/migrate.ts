@@ -10,14 +10,14 @@ import { onlyRow, textOf, truthOf } from "./row.ts";
 export type Migration = { readonly name: string; readonly text: string };
 
 export type MigrationProblem =
-  /** The file says something else than when it was applied, or one was put in before it. */
+  /** The file changed after it was applied, or another was inserted before it. */
   | {
       readonly code: "edited";
       readonly name: string;
       readonly applied: string;
       readonly now: string;
     }
-  /** The database was migrated by a program that knows more. */
+  /** A newer version of evenly migrated the database. */
   | { readonly code: "newer"; readonly name: string }
   /** Another program keeps its own history in the table of this name. */
   | { readonly code: "foreign"; readonly name: string };
@@ -35,9 +35,9 @@ const createHistory = `
   )`;
 
 /**
- * Applies what is not applied yet, in one transaction, and answers with the names of what it
- * applied. Each digest covers the text and the digest before it, so that a migration edited, renamed
- * or slipped in after it ran is refused, and the database stays as it is.
+ * Applies pending migrations in one transaction and returns their names. Each digest covers the text and the
+ * digest before it, so that a migration edited, renamed or slipped in after it ran is refused, and the
+ * database stays as it is.
  */
 export async function migrate(
   database: Database,
@@ -47,7 +47,7 @@ export async function migrate(
   return database.transaction("owner", async (session) => {
     await session.query("select pg_advisory_xact_lock(hashtextextended('schema_migrations', 0))");
     await pinSearchPath(session);
-    // Asked first: an application that only looks whether all is applied may not create tables.
+    // Check first: an application's login has no right to create tables.
     const found = onlyRow(await session.query(historyQuery));
     if (truthOf(found, "missing")) await session.script(createHistory);
     else if (!truthOf(found, "ours"))
@@ -68,7 +68,7 @@ export async function migrate(
   });
 }
 
-/** The migrations that a ledger has, in their order. */
+/** Reads the applied migrations in order. */
 export async function readHistory(session: Session): Promise<readonly Applied[]> {
   const rows = await session.query(
     `select name, digest from schema_migrations order by name collate "C"`,
@@ -76,7 +76,7 @@ export async function readHistory(session: Session): Promise<readonly Applied[]>
   return rows.map((row) => ({ name: textOf(row, "name"), digest: textOf(row, "digest") }));
 }
 
-/** Where the history of a ledger and the migrations of this program part, if they do. */
+/** Returns the first mismatch between a ledger's history and this program's migrations. */
 export async function departure(
   applied: readonly Applied[],
   migrations: readonly Migration[],
@@ -102,14 +102,14 @@ async function linked(migrations: readonly Migration[]): Promise<readonly Link[]
   return links;
 }
 
-/** Functions keep this path: without it, whoever calls one could put tables of theirs before ours. */
+/** Sets the search path that new functions keep, so that their callers cannot shadow our tables. */
 async function pinSearchPath(session: Session): Promise<void> {
   const rows = await session.query("select quote_ident(current_schema()) as schema");
   const schema = textOf(onlyRow(rows), "schema");
   await session.script(`set local search_path to ${schema}, pg_temp`);
 }
 
-/** The role that the migrations mean by the usual name. */
+/** Returns the role that replaces the default role name in the migrations. */
 async function roleIn(session: Session): Promise<string> {
   const [row] = [
     ...(await session.query(ROLE_OF_LEDGER)),

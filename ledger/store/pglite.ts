@@ -21,7 +21,7 @@ const parsers = {
   [types.JSONB]: asIs,
 };
 
-/** What the engine is started from where it cannot find its own files: in a page. */
+/** PGlite's files, for a page, where it cannot locate them itself. */
 export type EngineFiles = {
   /** `pglite.wasm` of the package, compiled. */
   readonly engine: WebAssembly.Module;
@@ -31,19 +31,19 @@ export type EngineFiles = {
   readonly image: Blob;
 };
 
-/** The major version of PostgreSQL that the engine is: it reads no folder of another. */
+/** PGlite's major version of PostgreSQL. It cannot read folders of another version. */
 export const ENGINE_VERSION = "18";
 
 /**
- * PostgreSQL inside this process. With a text it keeps its data, in a folder under Node or, for
- * `idb://name`, in a browser's storage; otherwise they end with the process. One connection:
- * transactions wait for each other.
+ * Opens PostgreSQL inside this process. A string names persistent storage: a folder under Node, or
+ * `idb://name` in a browser. Otherwise the data is in memory. Transactions share one connection and run one at
+ * a time.
  */
 export async function openPglite(from?: string | EngineFiles): Promise<Database> {
   return databaseOn(await startPglite(from));
 }
 
-/** The engine itself, for who has to say BEGIN and COMMIT in statements of their own. */
+/** Starts the bare engine, for callers that issue BEGIN and COMMIT themselves. */
 export async function startPglite(from?: string | EngineFiles): Promise<PGlite> {
   const place = typeof from === "object" ? startFrom(from) : await placeOf(from);
   return PGlite.create({ ...place, parsers });
@@ -65,13 +65,13 @@ export function databaseOn(engine: PGlite): Database {
   };
 }
 
-/** In memory a cluster can start from one that was made before; a folder may hold a ledger already. */
+/** Returns the storage options. Only a database in memory starts from the prebuilt cluster. */
 async function placeOf(dataDir: string | undefined) {
   if (dataDir !== undefined) return { dataDir };
   return emptyCluster === undefined ? {} : { loadDataDir: await emptyCluster() };
 }
 
-/** A module of nothing stands in for initdb, which would else be fetched and never called. */
+/** An empty WebAssembly module replaces initdb, which would otherwise be fetched and never called. */
 const nothing = new Uint8Array([0, 0x61, 0x73, 0x6d, 1, 0, 0, 0]);
 
 function startFrom({ engine, bundle, image }: EngineFiles): PGliteOptions {

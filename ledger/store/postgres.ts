@@ -32,14 +32,14 @@ const PARSERS: ReadonlyMap<number, (text: string) => unknown> = new Map<
 const CONNECTIONS_MAX = 20;
 
 /**
- * Said at the start of each transaction and not of the connection, where a pooler refuses or forgets it.
- * A writer that went to sleep holds everybody's view of the outbox back.
+ * Ends an idle transaction, which would hold back the outbox watermark. Set inside the transaction, because a
+ * pooler refuses or forgets connection settings.
  */
 const PATIENCE = "set local idle_in_transaction_session_timeout = '60s'";
 
 /**
- * A PostgreSQL server of version 15 or newer, by an address that means what it means to psql
- * (`postgres://user@host/database`, or with `?host=/folder` over a socket). Throws when it cannot be reached.
+ * Connects to PostgreSQL 15 or newer, reading the address as psql does (`postgres://user@host/database`, or
+ * with `?host=/folder` over a socket). Throws when it cannot be reached.
  */
 export async function openPostgres(url: string): Promise<Database> {
   const [first = url, ...others] = addressesFor(url, {
@@ -62,7 +62,7 @@ async function openAt(connectionString: string): Promise<Database> {
     connectionString,
     max: CONNECTIONS_MAX,
     application_name: "evenly",
-    // What starts a transaction and its first statement travel together.
+    // Sends statements without waiting for the replies to earlier ones.
     pipeline: true,
   });
   // A connection that breaks while idle is replaced; one that breaks at work fails its query.
@@ -75,12 +75,12 @@ async function openAt(connectionString: string): Promise<Database> {
 }
 
 type PoolDetails = {
-  /** Whether a connection stays with one process of the server, so that statements can be kept there. */
+  /** Whether each connection keeps one backend, so that prepared statements can be used. */
   readonly isDirect: boolean;
   readonly roleFor: ReturnType<typeof appRoles>;
 };
 
-/** The ledger's database over a pool; closing it ends the pool. */
+/** Wraps a pool as a `Database`. Closing it ends the pool. */
 export function onPool(pool: pg.Pool, { isDirect: direct, roleFor }: PoolDetails): Database {
   const applications: Applications = new WeakMap();
   return {
@@ -113,12 +113,12 @@ type Started = Session & {
 };
 
 /**
- * The role that a connection acts as since its last transaction, where that was an application's; empty where
- * it was an application's once, and what came since may have left or restored any role.
+ * The application role that each connection is known to have. Empty if it had one, but a later transaction may
+ * have changed it.
  */
 type Applications = WeakMap<pg.PoolClient, string>;
 
-/** Starts a transaction where the next one may be on another connection: all is said anew. */
+/** Starts a transaction behind a pooler, repeating every setting since the backend may have changed. */
 async function startAnywhere(client: pg.PoolClient, actor: Actor): Promise<Started> {
   const started = client.query(startOf(actor));
   await started;
@@ -132,9 +132,8 @@ function startOf({ mode, role }: Actor): string {
 }
 
 /**
- * Starts a transaction on a connection of our own, and does not wait for the answer before the first statement.
- * An application says once who it is, and again after anything that may have changed it: another mode, a script,
- * a transaction that was rolled back.
+ * Starts a transaction on a direct connection without waiting for the reply. The application role is set once,
+ * and again after anything that may change it: another mode, a script or a rollback.
  */
 function startDirect(client: pg.PoolClient, applications: Applications, actor: Actor): Started {
   const { mode, role } = actor;
@@ -146,7 +145,7 @@ function startDirect(client: pg.PoolClient, applications: Applications, actor: A
       ? startOfApplication(role, before)
       : `${before === undefined ? "" : "reset role; "}${startOf(actor)}`,
   );
-  // Whoever asks first hears of it, and who asks nothing hears before the commit.
+  // The first query, or else the commit, reports this failure.
   started.catch(() => undefined);
   const session = sessionOf(client, nameOf);
   let stays = isApplication;
@@ -172,10 +171,10 @@ function startOfApplication(role: string, before: string | undefined): string {
   return `${begin}; ${PATIENCE.replace("set local", "set")}; set role ${role}`;
 }
 
-/** How often the schema is known to have changed below a pool, and how often it had when a connection was new. */
+/** The number of schema changes seen: so far for a pool, and at first use for a connection. */
 const migrations = new WeakMap<pg.Pool | pg.PoolClient, number>();
 
-/** Gives a connection whose prepared statements are of the present schema, as far as anybody has noticed. */
+/** Returns a connection, discarding any whose prepared statements predate a known schema change. */
 async function connect(pool: pg.Pool): Promise<pg.PoolClient> {
   for (;;) {
     const client = await pool.connect();
@@ -192,8 +191,8 @@ async function withClient<Result>(
   work: (client: pg.PoolClient) => Promise<Result>,
 ): Promise<Result> {
   const client = await connect(pool);
-  // While nothing is asked of it, a connection that ends says so as an event, which would end the
-  // process if nobody listened. Whatever is asked next fails, and so does the transaction.
+  // An idle connection reports its end as an event, which would crash the process without a listener. The next
+  // query fails the transaction instead.
   const ignore = () => undefined;
   client.on("error", ignore);
   try {
@@ -202,8 +201,7 @@ async function withClient<Result>(
     client.release();
     return result;
   } catch (error) {
-    // A connection on which not even a rollback works is not given to anybody else; nor are those whose
-    // prepared statements are of a schema that was migrated meanwhile.
+    // Discard a connection that cannot roll back, or whose prepared statements predate a migration.
     const isStale = sqlStateOf(error) === SQL_STATE.stalePlan;
     if (isStale) migrations.set(pool, (migrations.get(pool) ?? 0) + 1);
     const broken = await client.query("rollback").then(
@@ -216,19 +214,13 @@ async function withClient<Result>(
   }
 }
 
-/**
- * Whether the process that greeted this client is the one that works for it. A pooler greets with a
- * number of its own, and hands each transaction to whichever connection is free.
- */
+/** Returns false behind a pooler, whose greeting has a process id that is not the backend's. */
 async function isDirect(client: pg.PoolClient): Promise<boolean> {
   const { rows } = await client.query<{ pid: unknown }>("select pg_backend_pid() as pid");
   return "processID" in client && client.processID === rows[0]?.pid;
 }
 
-/**
- * The name of a statement on its connection, where it is parsed once. It comes from the text: should two
- * processes ever share a connection, neither gets the other's statement.
- */
+/** Names a prepared statement by the digest of its text, so that names cannot clash on a shared connection. */
 function nameOf(sql: string): string {
   const name =
     names.get(sql) ?? `evenly_${createHash("sha256").update(sql).digest("hex")}`.slice(0, 63);
@@ -240,7 +232,7 @@ const names = new Map<string, string>();
 
 const types = { getTypeParser: (type: number) => PARSERS.get(type) ?? asIs };
 
-/** Without names each statement is parsed anew: right where the next one may reach another connection. */
+/** Wraps a client as a session. Without `naming`, statements are not prepared, as a pooler requires. */
 function sessionOf(client: Client, naming?: (sql: string) => string): Session {
   return {
     query: async (sql: string, parameters: readonly SqlParameter[] = []) => {
@@ -261,7 +253,7 @@ function sessionOf(client: Client, naming?: (sql: string) => string): Session {
   };
 }
 
-/** The transaction that is under way on somebody else's connection, as whoever that is. */
+/** Wraps the open transaction of a caller's connection, keeping its role. */
 export function joining(client: Client): Database {
   return within({ ...sessionOf(client), isJoined: true });
 }

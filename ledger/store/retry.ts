@@ -1,14 +1,12 @@
 import type { Database } from "./database.ts";
 import { SQL_STATE, sqlStateOf } from "./sql-state.ts";
 
-/** How often a transaction is run at most. Each time another one got through in its place, or a migration did. */
+/** The most attempts at one transaction. */
 const RUNS_MAX = 10;
 
 /**
- * A database that runs a transaction again when the engine gave it up in favour of another: a
- * serialization failure (40001) or a deadlock (40P01), or a statement that was prepared before a migration
- * (0A000). Nothing of such a transaction is left, so the
- * work must do nothing outside of its session that it may not do twice.
+ * Wraps a database to retry a transaction after a serialization failure (40001), a deadlock (40P01) or a stale
+ * prepared statement (0A000). The work's effects outside its session must be safe to repeat.
  */
 export function retrying(database: Database): Database {
   return {

@@ -1,9 +1,6 @@
 import type { Row } from "./database.ts";
 
-/**
- * Reading a column as what the statement made it. A statement and its reader are written together,
- * so another type is a fault of ours, and throws with the column's name.
- */
+/** Reads a text column. Like the readers below, it throws on another type, which is a bug in the statement. */
 
 export function textOf(row: Row, column: string): string {
   const value = row[column];
@@ -25,7 +22,7 @@ export function wholeOrNull(row: Row, column: string): bigint | null {
   return row[column] === null ? null : wholeOf(row, column);
 }
 
-/** An int4, such as a line or a version. */
+/** Reads an int4, such as a line or a version. */
 export function countOf(row: Row, column: string): number {
   const value = row[column];
   if (typeof value === "number") return value;
@@ -42,14 +39,14 @@ export function truthOf(row: Row, column: string): boolean {
   throw unexpected(row, column, "boolean");
 }
 
-/** The row of a statement that always has one, such as an aggregate. */
+/** Returns the row of a statement that always has one, such as an aggregate. */
 export function onlyRow(rows: readonly Row[]): Row {
   const [row] = rows;
   if (row === undefined || rows.length > 1) throw new Error(`${rows.length} rows where one is due`);
   return row;
 }
 
-/** Every column as people read it. */
+/** Converts every column to text for display. */
 export function rowText(row: Row): Record<string, string | null> {
   return Object.fromEntries(
     Object.entries(row).map(([name, value]) => [name, value === null ? null : String(value)]),

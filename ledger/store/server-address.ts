@@ -1,4 +1,4 @@
-/** What an address leaves to the machine. */
+/** The machine's defaults for what an address leaves out. */
 export type Surroundings = {
   readonly environment: Readonly<Record<string, string | undefined>>;
   readonly exists: (path: string) => boolean;
@@ -12,10 +12,8 @@ type Options = Readonly<Record<string, string>>;
 const address = /^postgres(?:ql)?:\/\/(?:([^@/?]*)@)?([^/?]*)(?:\/[^?]*)?(?:\?(.*))?$/s;
 
 /**
- * The addresses to try, in this order, for one that a person would give to psql, in words that mean to the
- * driver what the short one means to psql: without a host the socket of this machine, the user of the system
- * where none is named, and TLS where the server has it, with anybody's certificate unless more is asked for.
- * An address in another form stays as it is.
+ * Translates a psql address into driver addresses to try in order. Applies psql's defaults: the local socket,
+ * the system user, and unverified TLS if the server offers it. Other address forms pass unchanged.
  */
 export function addressesFor(url: string, surroundings: Surroundings): readonly string[] {
   const found = address.exec(url);
@@ -43,7 +41,7 @@ function socketFolder(
   return socketFolders.find((folder) => exists(`${folder}/.s.PGSQL.${port}`));
 }
 
-/** What `sslmode` means to psql. Left out it is `prefer`: with TLS, and else without. */
+/** Applies psql's meaning of `sslmode`. The default, `prefer`, tries with TLS and then without. */
 function securely(
   url: string,
   said: URLSearchParams,
@@ -71,7 +69,7 @@ function withOptions(url: string, options: Options): string {
   return /[?&]$/.test(url) ? `${url}${words}` : `${url}&${words}`;
 }
 
-/** Whether a server that was asked for TLS may be asked again without: it has none, or wants none. */
+/** Returns whether a failed TLS connection is worth retrying without TLS. */
 export function wantsNoTls(error: unknown): boolean {
   if (!(error instanceof Error)) return false;
   return /does not support SSL|no pg_hba\.conf entry/.test(error.message);

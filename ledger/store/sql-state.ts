@@ -19,7 +19,7 @@ export const SQL_STATE = {
   stalePlan: "0A000",
 } as const;
 
-/** The five characters by which the engine names a failure, or undefined for any other error. */
+/** Returns a database error's SQLSTATE, or undefined for any other error. */
 export function sqlStateOf(error: unknown): string | undefined {
   if (!(error instanceof Error) || !("code" in error)) return undefined;
   return typeof error.code === "string" && /^[0-9A-Z]{5}$/.test(error.code)
@@ -27,7 +27,7 @@ export function sqlStateOf(error: unknown): string | undefined {
     : undefined;
 }
 
-/** What the engine says of a failure beside its message; empty when it says no more. */
+/** Returns a database error's DETAIL, or an empty string. */
 export function detailOf(error: unknown): string {
   if (!(error instanceof Error) || !("detail" in error)) return "";
   return typeof error.detail === "string" ? error.detail : "";

@@ -4,13 +4,10 @@ import { migrate } from "./migrate.ts";
 import type { EngineFiles } from "./pglite.ts";
 import { databaseOn, startPglite } from "./pglite.ts";
 
-/** How far a start is. */
+/** The current phase, for a progress display. */
 export type StartStep = "starting" | "migrating";
 
-/**
- * PostgreSQL in this process with evenly's tables in it, from what `openPglite` takes. Throws where
- * there are tables that another version has made.
- */
+/** Starts and migrates PGlite. `from` is as for `openPglite`. Throws if the migration history does not match. */
 export async function startMigrated({
   from,
   progress,

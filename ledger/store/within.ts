@@ -1,9 +1,6 @@
 import type { Database, Session } from "./database.ts";
 
-/**
- * A database whose transactions are parts of one that is under way, each taken back by itself when it fails.
- * They are done as whoever that transaction is.
- */
+/** Returns a database whose transactions are savepoints in an open transaction, under that transaction's role. */
 export function within(session: Session): Database {
   let parts = 0;
   return {

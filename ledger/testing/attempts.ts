@@ -1,7 +1,7 @@
 import type { Database, TransactionMode } from "../store/database.ts";
 import { sqlStateOf } from "../store/sql-state.ts";
 
-/** `ok`, or the SQLSTATE and message with which the database refused a script at its end at latest. */
+/** Runs and commits a script. Returns `ok`, or the error's SQLSTATE and message. */
 export async function answer(
   database: Database,
   mode: TransactionMode,

@@ -17,12 +17,12 @@ export function evenly(...words: readonly string[]): Promise<Did> {
   return evenlyWith({}, words);
 }
 
-/** The same with files that are handed over, or on ledgers that `open` gives. */
+/** Like `evenly`, with the given files or a replacement for `open`. */
 export async function evenlyWith(
   { files = [], ...needs }: Partial<LedgerNeeds> & { readonly files?: readonly NamedText[] },
   args: readonly string[],
 ): Promise<Did> {
-  // Nobody's own ledger is touched by a test.
+  // Tests must not touch the user's default ledger.
   const needed = { ...thisMachine(), person: undefined, ...needs };
   const finished = await runOverFiles(program, { args, files }, needed);
   return {

@@ -2,9 +2,9 @@ import type { RandomBits } from "../journal/uuidv7.ts";
 import type { Database, Session } from "../store/database.ts";
 import { sqlStateOf } from "../store/sql-state.ts";
 
-/** Something that befalls those who use a ledger, now and then, until it is lifted. */
+/** A fault that strikes a ledger's clients intermittently until it is lifted. */
 export type Fault = {
-  /** The ledger as they have it meanwhile. The random bits decide when the fault strikes. */
+  /** Wraps the ledger with the fault. The random bits decide when it strikes. */
   readonly befall: (ledger: Database, random: RandomBits) => Database;
   /** By how many milliseconds everybody's clock goes on after a round of the relay; may be negative. */
   readonly step?: (random: RandomBits) => number;
@@ -23,9 +23,9 @@ export class Crash extends Error {}
 const GONE = /^(?:ECONNREFUSED|ECONNRESET|EPIPE|ENOENT)$/;
 
 /**
- * Whether an error is what a fault looks like from outside, and not a refusal or a fault of ours: the
- * connection failed (class 08), resources ran out (53), somebody stepped in or the server is stopping or
- * starting (57), the system failed (58). Whoever meets one does not know whether the work was done.
+ * Returns whether an error is a symptom of an injected fault: a failed connection (class 08), exhausted
+ * resources (53), a shutdown or intervention (57), or a system error (58). The caller cannot know whether its
+ * work was committed.
  */
 export function isFelt(error: unknown): boolean {
   if (error instanceof Crash) return true;
@@ -36,8 +36,8 @@ export function isFelt(error: unknown): boolean {
 }
 
 /**
- * A database in which something strikes in one of eight transactions between any two statements, the
- * last of them being COMMIT, and in one of eight right after it.
+ * Wraps a database so that one in eight transactions is struck before a statement or COMMIT, and one in eight
+ * just after COMMIT.
  */
 export function struckBetween(
   database: Database,
@@ -79,7 +79,7 @@ export function struckBetween(
 /** Clients that stop between two statements, or that hear nothing of a COMMIT; nothing else happens. */
 export const stopping = (): Fault => dying(async () => undefined);
 
-/** The same, but the server ends their connections. */
+/** Like `stopping`, but the server ends the connections. */
 export const disconnecting = (): Fault =>
   dying(async (session) => {
     await session.query("select pg_terminate_backend(pg_backend_pid())").catch(() => undefined);

@@ -6,8 +6,8 @@ import type { Migration } from "../store/migrate.ts";
 import { migrate } from "../store/migrate.ts";
 
 /**
- * A database that lives in one schema of another: a ledger of its own for each test, on an engine
- * that is started once. Closing it leaves the engine running.
+ * Confines a database to one schema, so that tests share an engine but not a ledger. Closing it leaves the
+ * engine running.
  */
 export function inSchema(database: Database, schema: string): Database {
   return {
@@ -60,10 +60,7 @@ export function ledgersOn(engine: () => Database, prefix = "ledger"): Ledgers {
   return { engine, fresh };
 }
 
-/**
- * Tells how to make another ledger like one that nobody has used, by the name of its schema: what all
- * migrations add up to is made in half the time that they take.
- */
+/** Returns a builder of SQL that copies an unused ledger into a schema, in half the time of migrating. */
 async function likeSample(ledger: Database, sample: string): Promise<(schema: string) => string> {
   const described = await describeSchema(ledger);
   const text = `

@@ -14,8 +14,8 @@ export type Wrong = {
 };
 
 /**
- * What is wrong with a ledger to which these facts of a group were told, each at least once; empty when
- * none is lost, none counts twice, verify finds nothing and rebuild changes nothing.
+ * Checks a ledger that received each fact at least once. Returns nothing if no fact is lost or doubled, verify
+ * finds nothing and rebuild changes nothing.
  */
 export async function wrongWith(
   database: Database,
@@ -65,7 +65,7 @@ export async function wrongWith(
   ];
 }
 
-/** Those of the first list that the second has less often. */
+/** Returns the multiset difference. */
 function without(list: readonly string[], other: readonly string[]): readonly string[] {
   const left = [...other];
   return list.filter((each) => {
@@ -75,7 +75,7 @@ function without(list: readonly string[], other: readonly string[]): readonly st
   });
 }
 
-/** The journals that an event must make, whatever happened on the way. */
+/** Returns the journals that an event must make, whatever happened on the way. */
 function keysOf(event: Event): readonly string[] {
   switch (event.type) {
     case "expense.created":
@@ -102,7 +102,7 @@ function keysOf(event: Event): readonly string[] {
   }
 }
 
-/** What members must be owed: only the last that was said of each thing counts. */
+/** Computes the expected balances from each subject's last event. */
 function expectedBalances(facts: readonly Event[]): ReadonlyMap<string, bigint> {
   const last = new Map(facts.map((event) => [subjectOf(event), event]));
   const sums = new Map<string, bigint>();

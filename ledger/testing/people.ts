@@ -9,11 +9,11 @@ import type { Database } from "../store/database.ts";
 import type { Fault } from "./fault.ts";
 import { isFelt } from "./fault.ts";
 
-/** What people met with. */
+/** Counts of the failures that clients saw. */
 export type Experience = {
   /** Calls that ended without an answer. */
   failed: number;
-  /** Of facts told again after that: those that had been recorded all the same. */
+  /** Retried facts whose first attempt had been committed. */
   unheard: number;
   /** Events that were delivered before their time, or again. */
   untimely: number;
@@ -56,7 +56,7 @@ export async function peopleAtWork(
     news.resolve();
     news = Promise.withResolvers();
   };
-  /** Tells it until somebody answers. */
+  /** Retries until the ledger answers. */
   const tell = async (event: Event) => {
     for (let tries = 1; ; tries += 1) {
       const outcome = await surviving(() => mustRecord(befallen, event));

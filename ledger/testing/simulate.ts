@@ -20,10 +20,9 @@ export type SimulationResult = Experience & {
 };
 
 /**
- * One made-up group on a ledger that others may use, too: people at work whom a fault befalls. Then it
- * is lifted, the relay and a person finish, and the ledger must be what the history says, no event lost
- * or applied twice. On PGlite a seed is the whole run; on a server the order in which connections get
- * through is not ours. `work` stands in for the people, when they are elsewhere.
+ * Runs one random group's history under a fault, lifts the fault, drains the relay and checks that no event is
+ * lost or doubled. On PGlite the seed determines the whole run; on a server, scheduling varies. `work`
+ * replaces the default clients.
  */
 export async function simulate(
   ledger: Database,
@@ -46,7 +45,7 @@ export async function simulate(
   };
 }
 
-/** A connection that was killed may hold the watermark for a moment longer, but not for so many looks. */
+/** The most polls for which a killed connection may still hold the watermark. */
 const LOOKS_MAX = 1000;
 
 /** Nothing dies any more: the relay hands over what is left, and a person retries what is parked. */
@@ -64,7 +63,7 @@ async function finish(ledger: Database, stamps: Stamps): Promise<void> {
   while (await retriedOne(ledger, stamps));
 }
 
-/** Whether a parked event was taken now. Which of them can be is not the order of their parking. */
+/** Retries parked events until one is applied, and returns whether one was. */
 async function retriedOne(ledger: Database, stamps: Stamps): Promise<boolean> {
   for (const { event } of await listParked(ledger)) {
     const retried = await retryParked(ledger, event, stamps);

@@ -10,7 +10,7 @@ const CURRENCIES = ["EUR", "JPY", "KWD"] as const;
 const DAY = "2026-10-03";
 const START = Date.parse(`${DAY}T09:00:00.000Z`);
 
-/** Everything about a history follows from the random bits. */
+/** Generates a history from the random bits alone. */
 export function madeUp(random: RandomBits): History {
   const newId = uuidv7Maker(() => START, random);
   const below = (count: number) => Number(random(16)) % count;
@@ -79,7 +79,7 @@ export function madeUp(random: RandomBits): History {
   };
 }
 
-/** One order in which several stories can be told, each in its own order. */
+/** Merges stories randomly, keeping the order within each. */
 function interleaved(
   stories: readonly (readonly Event[])[],
   below: (count: number) => number,

@@ -11,7 +11,7 @@ import { readAmount } from "./read-amount.ts";
 import type { Telling } from "./tell.ts";
 import { tell } from "./tell.ts";
 
-/** Writes down what somebody paid for others. */
+/** Records an expense. */
 export function addExpense(
   database: Database,
   { group, title, amount, paid, for: shared, date }: Spending,
@@ -50,7 +50,7 @@ export function addExpense(
   });
 }
 
-/** Writes down what a member really paid another. */
+/** Records a payment between members. */
 export function addPayment(
   database: Database,
   { group, from, to, amount, date }: Paying,
@@ -65,7 +65,7 @@ export function addPayment(
   });
 }
 
-/** Writes down that a member lets go of what another owes. */
+/** Records that a member forgives another's debt. */
 export function addForgiveness(
   database: Database,
   { group, creditor, debtor, amount, date }: Forgiveness,
@@ -104,14 +104,14 @@ async function transferOf(telling: Telling, told: Omit<Paying, "group">) {
   });
 }
 
-/** A title without the spaces around it. */
+/** Trims and validates a title. */
 export function readTitle(title: string): Result<string> {
   const read = labelSchema.safeParse(title.trim());
   if (read.success) return done(read.data);
   return failed("title", "a title is one line of 1 to 200 characters", title);
 }
 
-/** The day that is said, or today. */
+/** Validates a date, defaulting to today. */
 export function readDay(
   date: string | undefined,
   { today }: Pick<Telling, "today">,

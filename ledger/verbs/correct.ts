@@ -10,10 +10,7 @@ import { idsFrom } from "./seeded-ids.ts";
 import type { Telling } from "./tell.ts";
 import { tell } from "./tell.ts";
 
-/**
- * Writes what makes an entry undone, the last one unless another is named: what was added is taken back, what
- * was changed is as it was, and what was taken back counts again.
- */
+/** Undoes an entry, by default the last: reverses an addition, reverts an edit or restores a deletion. */
 export function undoEntry(
   database: Database,
   { group, entry }: Choice,
@@ -46,17 +43,17 @@ export function deleteEntry(
   });
 }
 
-/** An expense as one of its versions tells it. */
+/** One version of an expense. */
 export type Expense = ExpenseCreated | ExpenseAmended;
 
 export function isExpense(event: Event): event is Expense {
   return event.type === "expense.created" || event.type === "expense.amended";
 }
 
-/** What an expense says, whatever it is called and whichever version it is. */
+/** An expense without its id and version. */
 export type Content = Pick<Expense, "date" | "title" | "total" | "paidBy" | "split">;
 
-/** The event after which an expense says something else. */
+/** Returns the event that amends an expense to this content. */
 export async function amended(
   { expense, version }: Expense,
   { date, title, total, paidBy, split }: Content,
@@ -67,7 +64,7 @@ export async function amended(
   return { type: "expense.amended", ...told, expense, version: version + 1, ...content };
 }
 
-/** The event that takes back what another one tells; undefined where that one takes something back itself. */
+/** Returns the event that reverses `event`, or undefined if that is itself a reversal. */
 export async function takenBack(event: Event, { fact }: Telling): Promise<Event | undefined> {
   const told = await fact("correction");
   switch (event.type) {
@@ -86,15 +83,15 @@ export async function takenBack(event: Event, { fact }: Telling): Promise<Event 
 }
 
 /**
- * The same once more, after it was taken back by `event`. Its id follows from that of the event, so that it
- * comes back once however often somebody says so.
+ * Returns an event that restores what `event` reversed. The entry's id derives from that event's, so it is
+ * restored only once.
  */
 async function again(event: Event, telling: Telling): Promise<Event> {
   const before = await eventBehind(telling, keyTakenBack(event));
   return renewed(before, telling, await idsFrom(event.id)("again"));
 }
 
-/** What an event tells, under new ids. */
+/** Copies an event under new ids. */
 export async function renewed(event: Event, { fact }: Telling, id: string): Promise<Event> {
   const told = await fact("again");
   switch (event.type) {
@@ -127,7 +124,7 @@ function keyTakenBack(event: Event): string {
   }
 }
 
-/** The event that told the journal with this key. */
+/** Reads the event that caused the journal with this key. */
 async function eventBehind(
   { session }: { readonly session: Session },
   key: string,

@@ -55,7 +55,7 @@ function contentOf(event: Expense, changes: Changes, telling: Telling): Result<C
   });
 }
 
-/** An amount without a currency is in the one that it was in. */
+/** Returns the edited total. An amount without a currency keeps the old one. */
 function totalOf(before: Amount, { amount }: Changes): Result<Amount> {
   if (amount === undefined) return done(before);
   return readAmount(/[a-z]/i.test(amount) ? amount : `${amount} ${before.currency}`);
@@ -77,7 +77,7 @@ function payersOf(
   return failed("payer_sum", "several people paid it: say who paid how much of the new amount");
 }
 
-/** Equal parts, shares and percentages fit any total; amounts of somebody's own fit the one they were made for. */
+/** Returns the edited split. Equal parts, shares and percentages carry over to a new total; fixed amounts do not. */
 function splitOf(
   { split, total: before }: Expense,
   total: Amount,
@@ -94,7 +94,7 @@ function isSame(one: Amount, other: Amount): boolean {
   return one.currency === other.currency && one.minor === other.minor;
 }
 
-/** What moved money once cannot change: it is taken back, and told anew. */
+/** Edits a payment or similar entry by reversing it and recording a new one. */
 async function movedAnew(
   event: Event,
   { title, paid, for: shared, ...changes }: Changes,

@@ -3,10 +3,7 @@ import { feedOf } from "../reads/feed.ts";
 import { amountText } from "../report/words.ts";
 import type { Entry, Log } from "../types.ts";
 
-/**
- * What happened in each group of a book, in the order in which the ledger learned it. An entry has the number
- * of its last journal.
- */
+/** Returns each group's log in recording order. An entry has the number of its last journal. */
 export function logsOf(book: Book): readonly Log[] {
   const feed = feedOf(book, "en");
   return book.groups.map((group, at) => ({
@@ -48,7 +45,7 @@ function entriesOf(group: BookGroup, tellings: readonly Telling[]): readonly Ent
   }));
 }
 
-/** What each member gave or used, in the order of their names. */
+/** Returns what each member gave or used, in the order of their names. */
 function partsOf({ members }: BookGroup, { postings }: BookJournal): Entry["parts"] {
   const names = new Map(members.map(({ member, name }) => [member, name]));
   return postings
@@ -62,7 +59,7 @@ function partsOf({ members }: BookGroup, { postings }: BookJournal): Entry["part
     .sort((one, other) => (one.name < other.name ? -1 : 1));
 }
 
-/** An entry in a line, with what each has of it where several share. An exchange tells both of its amounts already. */
+/** Formats an entry as one line, with the shares if several members share it. */
 export function entryText({ number, date, text, parts }: Entry): string {
   const using = parts.filter(({ minor }) => minor < 0n);
   const shares = using.map((part) => `${part.name} ${amountText(-part.minor, part.currency)}`);

@@ -4,23 +4,23 @@ import { failed } from "../answers.ts";
 import { done } from "../outcome.ts";
 import type { Result } from "../types.ts";
 
-/** What people call by a name. */
+/** A group or a member. */
 export type Named = { readonly id: string; readonly name: string };
 
-/** Hears that a name fitted nobody, and whose was taken for it. */
+/** Called when an unknown name is replaced by the closest one. */
 export type Guessing = (typed: string, name: string) => void;
 
 export type Search<One> = {
   readonly among: readonly One[];
   /** Where they are, for messages: `Trip`, or `this ledger`. */
   readonly within: string;
-  /** Left out where the nearest name will not do. */
+  /** Omit it to refuse unknown names instead of guessing. */
   readonly guessing?: Guessing | undefined;
 };
 
 /**
- * Finds who or what is meant by an id, a name, or the beginning of a name or of a word in it, as long as no
- * other fits as well. Capitals and accents may be left out.
+ * Finds the unique match for an id, a name, or a prefix of a name or of one of its words. Case and accents may
+ * differ.
  */
 export function findName<One extends Named>(
   typed: string,
@@ -64,14 +64,14 @@ function near<One extends Named>(text: string, search: Search<One>): Result<One>
   return failed("unknown_name", `${missing}; did you mean ${choices([one, ...others])}?`, text);
 }
 
-/** Whether two neighbouring letters changed places, as they do when somebody types fast. */
+/** Returns whether `typed` is `name` with two adjacent letters swapped. */
 function isSwapped(typed: string, name: string): boolean {
   const at = [...typed].findIndex((letter, index) => letter !== name[index]);
   const mended = `${typed.slice(0, at)}${typed[at + 1]}${typed[at]}${typed.slice(at + 2)}`;
   return at >= 0 && mended === name;
 }
 
-/** Two of one name are told apart by their ids. */
+/** Lists candidates, with ids if two share a name. */
 function choices(among: readonly Named[]): string {
   const isTwice = new Set(among.map(({ name }) => name)).size < among.length;
   return among.map(({ id, name }) => (isTwice ? `${name} (${id})` : name)).join(" or ");
@@ -91,7 +91,7 @@ export function joined(names: readonly string[]): string {
   return names.length < 2 ? last : `${names.slice(0, -1).join(", ")} and ${last}`;
 }
 
-/** Without accents and capitals, whatever the language of the machine. */
+/** Removes accents and case, independently of the locale. */
 function folded(text: string): string {
   return text.normalize("NFD").replaceAll(/\p{M}/gu, "").toLowerCase();
 }

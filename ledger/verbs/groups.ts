@@ -12,7 +12,7 @@ export type KnownGroup = Named & { readonly members: readonly Member[] };
 /** `left`: the day since which they are gone. */
 export type Member = Named & { readonly left?: string | undefined };
 
-/** Those who are there. */
+/** Returns the members who have not left. */
 export function presentIn({ members }: KnownGroup): readonly Member[] {
   return members.filter(({ left }) => left === undefined);
 }
@@ -66,7 +66,7 @@ async function allGroups(session: Session): Promise<readonly Named[]> {
   return rows.map(named);
 }
 
-/** Everybody in a group, also those who left. */
+/** Reads all members, including those who left. */
 export async function membersOf(session: Session, group: string): Promise<readonly Member[]> {
   const rows = await session.query(
     `select member_id::text as id, name from members
@@ -86,7 +86,7 @@ function named(row: Parameters<typeof textOf>[0]): Named {
   return { id: textOf(row, "id"), name: textOf(row, "name") };
 }
 
-/** The group that is called so, capitals aside; undefined when none is. */
+/** Finds the group with this name, ignoring case. */
 export async function sameGroup(
   session: Session,
   name: string,
@@ -102,7 +102,7 @@ export async function sameGroup(
   return done({ ...one, members: await membersOf(session, one.id) });
 }
 
-/** Every group with its members. */
+/** Reads every group with its members. */
 export async function knownGroups(session: Session): Promise<readonly KnownGroup[]> {
   const known: KnownGroup[] = [];
   for (const group of await allGroups(session)) {

@@ -4,12 +4,12 @@ import { textOf, textOrNull } from "../store/row.ts";
 import { idsFrom } from "./seeded-ids.ts";
 
 /**
- * Who left a group, and when: events of the outbox that move no money. Their ids follow from the member and from
- * how often they have come and gone, so that they are found without reading an outbox of millions.
+ * A member leaving or returning: an outbox event that moves no money. Its id derives from the member and the
+ * number of the change, so it is found without scanning the outbox.
  */
 type Change = { readonly id: string; readonly member: string; readonly turn: number };
 
-/** Reads on which day each member left who is not there. */
+/** Reads the leaving date of each absent member. */
 export async function readAbsent(
   session: Session,
   group: string,
@@ -53,7 +53,7 @@ export async function writeMembership(
        values ($1::uuid, $2::uuid, $3, $4::jsonb)`,
       [change.id, group, type, payload],
     );
-    // Dealt with: there is nothing in it for the ledger.
+    // Mark it delivered, since it makes no journal.
     await session.query("insert into deliveries values ($1::uuid, $2::uuid, $3::timestamptz)", [
       change.id,
       group,
@@ -78,7 +78,7 @@ function changesOf(
   );
 }
 
-/** The day of each change that was told; null for a return. */
+/** Reads the date of each recorded change; null for a return. */
 async function toldAmong(
   session: Session,
   changes: readonly Change[],

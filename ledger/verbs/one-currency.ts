@@ -20,7 +20,7 @@ export type Turned = {
 
 type Open = Balances["groups"][number]["balances"];
 
-/** Turns the debts of a group into debts in one currency, and tells what everybody's balance is then. */
+/** Converts a group's debts into one currency, and returns the resulting balances. */
 export function inOneCurrency(
   balances: Open,
   { into, rates }: Rates,
@@ -55,7 +55,7 @@ function afterwards(balances: Open, turned: readonly Turned[], into: string): Op
   });
 }
 
-/** `JPY=0.0061`: what one yen is worth. */
+/** Parses rates such as `JPY=0.0061`, the worth of one yen. */
 function readRates(into: string, rates: readonly string[]): Result<ReadonlyMap<string, string>> {
   if (exponentOf(into) === undefined) {
     return failed(

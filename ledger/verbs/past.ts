@@ -9,7 +9,7 @@ import type { Result } from "../types.ts";
 import { findName, type Named } from "./find-name.ts";
 import type { Telling } from "./tell.ts";
 
-/** An entry of the log, with the event that told it. */
+/** A log entry and its event. */
 export type Past = { readonly number: bigint; readonly event: Event };
 
 /** An entry goes by its last journal: a correction makes two. */

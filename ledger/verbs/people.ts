@@ -18,7 +18,7 @@ import { idsFrom } from "./seeded-ids.ts";
 
 type Telling = Omit<Written, "guesses">;
 
-/** Makes a group of people, or adds people to the group of that name. Who is there already stays. */
+/** Creates a group, or adds people to the group of that name. Existing members stay. */
 export function addPeople(
   database: Database,
   { group, members }: People,
@@ -82,7 +82,7 @@ function told(group: string, text: string): Telling {
   return { group, text, entries: [] };
 }
 
-/** Names with commas between them are several. */
+/** Validates names, splitting them at commas. */
 function readMembers(typed: readonly string[]): Result<readonly string[]> {
   const names: string[] = [];
   for (const each of typed.flatMap((text) => text.split(","))) {
@@ -121,7 +121,7 @@ export function leave(
   });
 }
 
-/** What has to be settled before somebody can leave; undefined when they are even. */
+/** Describes what keeps a member from leaving, if anything. */
 async function openWith(session: Session, group: string, one: Named): Promise<string | undefined> {
   const [waiting] = await session.query(undeliveredQuery, [group]);
   if (waiting !== undefined) {
@@ -151,7 +151,7 @@ const undeliveredQuery = `
     and not exists (select from deliveries as d where d.event_id = o.event_id)
   limit 1`;
 
-/** Calls a group otherwise, or a member where one is named. As the owner: what things are called is not history. */
+/** Renames a group, or a member if one is given. Runs as the owner, since the application may not update names. */
 export function rename(
   database: Database,
   { group: typed, member, to }: Renaming,

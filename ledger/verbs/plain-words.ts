@@ -4,7 +4,7 @@ import type { RecordProblem } from "../delivery/problem.ts";
 import { amountText, inWords } from "../report/words.ts";
 import type { KnownGroup } from "./groups.ts";
 
-/** Why an event was not taken, with names for members and amounts as people write them. */
+/** Explains why an event was not taken, with names for members and amounts as people write them. */
 export function plainWords(
   problem: RecordProblem | ParkReason,
   event: Event,

@@ -11,8 +11,7 @@ import type { Money, Result } from "../types.ts";
 import { joined, type Named } from "./find-name.ts";
 
 /**
- * What people write of who pays and who shares: names with commas between them, each with its part where it has
- * one of its own.
+ * One item of a comma-separated list of payers or sharers: a name with an optional part.
  *
  *     Asha,Jonas          the same for each
  *     Asha=70,Jonas       70.00, and who has no amount shares the rest
@@ -53,7 +52,7 @@ export function equalSplit(members: readonly Named[]): Split {
   return { mode: "equal", among: members.map(({ id }) => id), ...inTurns };
 }
 
-/** Reads who paid how much. Who has no amount paid an equal part of what the others leave. */
+/** Parses who paid how much. Payers without an amount share the rest equally. */
 export function readPayers(
   text: string | readonly string[],
   { currency, minor }: Money,
@@ -83,7 +82,7 @@ export function readPayers(
   ]);
 }
 
-/** For who pays, `-20` is a refund and not less than the others. */
+/** Returns a payer's amount. Here `-20` is a refund, not an adjustment. */
 function asPaid(part: Part | undefined): bigint | "none" | undefined {
   if (part === undefined) return undefined;
   return part.is === "amount" || part.is === "more" ? part.minor : "none";
@@ -111,7 +110,7 @@ function mixed(kind: string, example: string): Result<never> {
   return failed("mixed_split", `where one has ${kind}, all have: write them as ${example}`);
 }
 
-/** Amounts alone are the split; with others, these share the rest, each with what is more or less for them. */
+/** Builds an exact split if everyone has an amount. Otherwise the others share the rest, with their adjustments. */
 function byAmount(portions: readonly Portion[]): Split {
   const amounts = portions.flatMap(({ who, part }) =>
     part?.is === "amount" || part?.is === "more"
@@ -143,7 +142,7 @@ function readPortions(
   return portions.length === 0 ? failed("nobody", "nobody is named") : done(portions);
 }
 
-/** A name may have a comma in it. */
+/** Splits at commas, unless the whole text is a member's name. */
 function piecesOf(texts: readonly string[], find: Find): readonly string[] {
   return texts
     .flatMap((text) => (isName(text, find) ? [text] : text.split(",")))

@@ -5,13 +5,13 @@ import type { Database, Session, TransactionMode } from "../store/database.ts";
 import type { Problem, Result, Writing, Written } from "../types.ts";
 import type { Guessing } from "./find-name.ts";
 
-/** Why nothing stays of a preview. */
+/** Carries a preview's result as a problem, so that its transaction rolls back. */
 type Previewed = { readonly code: "previewed"; readonly written: Written };
 
 type Work = (session: Session, guessing: Guessing | undefined) => Promise<Result<Telling>>;
 type Telling = Omit<Written, "guesses">;
 
-/** Writes in one transaction, and tells what was guessed. A preview does the same, which is then taken back. */
+/** Runs a write in one transaction and reports guessed names. A preview is rolled back. */
 export async function previewing(
   database: Database,
   mode: TransactionMode,

@@ -25,7 +25,7 @@ export function readAmount(text: string): Result<Amount> {
   return done({ currency, minor: amount.value });
 }
 
-/** Commas between thousands, where they can be nothing else: in a currency of three decimals `1,200` may be 1.2. */
+/** Removes unambiguous thousands separators. In a currency with three decimals, `1,200` may mean 1.2. */
 function withoutCommas(number: string, currency: string): string {
   const isGrouped = /^-?\d{1,3}(,\d{3})+(\.\d+)?$/.test(number);
   const isPlain = number.includes(".") || exponentOf(currency) !== 3n;

@@ -1,8 +1,8 @@
 import { sha256OfText } from "@receipts/formats/digest.ts";
 
 /**
- * Makes ids that a seed and a purpose decide: UUIDs of version 8 (RFC 9562, 5.8) from the bits of a digest. Who
- * tries again under the same seed comes to the same ids.
+ * Derives version 8 UUIDs (RFC 9562, 5.8) from the digest of a seed and a purpose, so that a retry gets the
+ * same ids.
  */
 export function idsFrom(seed: string): (purpose: string) => Promise<string> {
   return async (purpose) => {

@@ -55,7 +55,7 @@ function paymentsFor(open: Balances["groups"][number]["balances"]): readonly Pay
   );
 }
 
-/** The ids of those whose payments are meant; undefined for all. */
+/** Returns the ids of the selected payers, or undefined for all. */
 function payersAmong(
   by: Settling["by"],
   { find }: Telling,
@@ -72,7 +72,7 @@ function payersAmong(
 
 type When = { readonly telling: Telling; readonly date: string; readonly into: string };
 
-/** What is worth less than the smallest unit there is let go. */
+/** Returns an exchange, or a write-off if the debt converts to less than one minor unit. */
 async function turnedEvent(
   { from, to, amount, rate, worth }: Turned,
   at: number,

@@ -23,14 +23,14 @@ import type { Find } from "./portions.ts";
 import { previewing } from "./preview.ts";
 import { idsFrom } from "./seeded-ids.ts";
 
-/** What there is to make events of. */
+/** The context in which a verb builds its events. */
 export type Telling = {
   readonly session: Session;
   readonly group: KnownGroup;
   readonly find: Find;
-  /** The fields that every event has. `purpose` tells the events of one telling apart. */
+  /** Returns the common event fields. `purpose` distinguishes the events of one call. */
   readonly fact: (purpose: string) => Promise<Pick<Event, "id" | "at" | "group">>;
-  /** Decided by the seed, so that who tries again tells the same. */
+  /** Derives an id from the seed, so that a retry gets the same one. */
   readonly newId: (purpose: string) => Promise<string>;
   readonly today: string;
 };
@@ -38,8 +38,8 @@ export type Telling = {
 type EventsOf = (telling: Telling) => Promise<Result<readonly Event[]>>;
 
 /**
- * Writes events about a group and hands them to the ledger, all or none, and answers with what its log says of
- * them. A preview does the same and takes it back. Who tells the same again under the same seed adds nothing.
+ * Records and delivers a group's events atomically, and returns their log entries. A preview is rolled back. A
+ * retry with the same seed adds nothing.
  */
 export function tell(
   database: Database,
@@ -67,7 +67,7 @@ async function tellIn(
     readonly eventsOf: EventsOf;
   },
 ): Promise<Result<Omit<Written, "guesses">>> {
-  // First of all that writes, and before anything is read that the events build on: see lock_group.
+  // Lock before any write, and before reading what the events build on: see lock_group.
   await session.query("select lock_group($1::uuid)", [group.id]);
   const moment = Date.parse(at);
   const now = new Date(moment).toISOString();
@@ -91,7 +91,7 @@ async function tellIn(
   return done({ group: group.name, text: entries.map(entryText).join("\n"), entries });
 }
 
-/** Who left has no part in what happened later. */
+/** Returns a problem for each named member who left before the event's date. */
 function goneBefore(event: Event, { name, members }: KnownGroup): readonly Result<never>[] {
   const named = membersOf(event);
   return members.flatMap(({ id, name: who, left }) => {
@@ -102,7 +102,7 @@ function goneBefore(event: Event, { name, members }: KnownGroup): readonly Resul
   });
 }
 
-/** The ids of the journals that the events made. */
+/** Applies events and returns the ids of their journals. */
 async function applied(
   database: Database,
   events: readonly Event[],
@@ -131,13 +131,13 @@ async function applied(
   return done(journals);
 }
 
-/** Whether the application has no row of what is corrected, which the ledger has: an event was all there was. */
+/** Returns whether the corrected entry has no application row, as when SQL wrote only its outbox event. */
 function isToldBySqlAlone(problem: RecordProblem): boolean {
   if (problem.code === "not_there") return true;
   return problem.code === "version_conflict" && problem.current === null;
 }
 
-/** Corrects it in the same way, by an event alone. */
+/** Writes and delivers an outbox event without an application row. */
 async function tellAlone(database: Database, event: Event, stamps: Stamps): Promise<Delivery> {
   await database.transaction("append", (session) =>
     session.query(

@@ -18,7 +18,7 @@ export async function readLog(
   return done(logs.map((log) => ({ ...log, entries: log.entries.toReversed() })));
 }
 
-/** The id of a group by its name; undefined for all of them. */
+/** Looks up a group's id by name. Without a name it returns undefined, meaning all groups. */
 export async function groupOf(
   database: Database,
   typed: string | undefined,
@@ -28,10 +28,7 @@ export async function groupOf(
   return found.ok ? done(found.value.id) : found;
 }
 
-/**
- * Says what a member's balances are made of: every entry that stands and gave or took them something. What was
- * taken back is left out, together with what took it back.
- */
+/** Lists the entries that make up a member's balances. Reversed entries and their reversals are left out. */
 export async function explainBalance(
   database: Database,
   { group: typed, member }: Asking,
@@ -61,7 +58,7 @@ export async function explainBalance(
   );
 }
 
-/** What one entry moved for a member, a sum for each currency. */
+/** Returns what one entry moved for a member, a sum for each currency. */
 function partsFor(member: string, { number, date, text, parts, stands }: Entry) {
   if (!stands) return [];
   const own = Map.groupBy(

@@ -26,7 +26,7 @@ it again.`,
   run: async (given, world: World) => (await import("../exchange.ts")).exportCommand(world, given),
 });
 
-/** What a table can leave open. */
+/** Flags that resolve ambiguities in an imported table. */
 const tableHints = {
   dates: {
     takes: "order",
