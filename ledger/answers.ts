@@ -17,7 +17,7 @@ export function on<Value>(
   work: (database: Database) => Promise<Result<Value>>,
 ): Promise<Result<Value>> {
   const database = databases.get(ledger);
-  if (database === undefined) throw new TypeError("this is no ledger that `open` gave");
+  if (database === undefined) throw new TypeError("this is not a ledger that `open` returned");
   return answer(undefined, () => work(database));
 }
 

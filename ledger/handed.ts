@@ -21,7 +21,7 @@ export function handOver(
     if (consumer === "ledger") {
       return failed(
         "consumer",
-        "the ledger itself is called so: give yours another name",
+        "this consumer name is reserved for the ledger: choose another",
         consumer,
       );
     }

@@ -108,7 +108,7 @@ export function deliver(ledger: Ledger, { at, seed }: Stamp): Promise<Result<Del
     if (Number.isNaN(moment))
       return failed(
         "shape",
-        `"${at}" is no moment: write one such as 2026-10-03T09:12:00.000Z`,
+        `"${at}" is not a timestamp: write one such as 2026-10-03T09:12:00.000Z`,
         "at",
       );
     const checked = await checkIds(database);

@@ -134,7 +134,7 @@ const groups = group<LedgerNeeds>({
     }),
     command({
       name: "rename",
-      about: "call a group otherwise, or with --group a member of it",
+      about: "rename a group, or with --group a member of it",
       operands: {
         from: { takes: "old", about: "the name" },
         to: { takes: "new", about: "the new one" },

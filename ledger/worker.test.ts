@@ -136,7 +136,7 @@ test("an event waits in the outbox until a round of the relay, which repeats wit
     paidBy: [{ ...told.paidBy[0], member: id("9") }],
   };
   expect(await ledger.record(JSON.stringify({ ...file, events: [stranger] }))).toMatchObject({
-    value: [{ outcome: "refused", message: `${id("9")} is no member of the group` }],
+    value: [{ outcome: "refused", message: `${id("9")} is not a member of the group` }],
   });
 });
 

@@ -147,7 +147,7 @@ export function ledgerOn(database: Database): OpenLedger {
     feed: async (language) => encodeFeed(feedOf(await readBook(database), language)),
     tamper: (sql) => answered(() => script(database, "owner", sql)),
     asApplication: (sql) => answered(() => script(database, "append", sql)),
-    query: (sql) => answered(() => glimpse(database, sql)),
+    query: (sql) => answered(() => queryAndRollBack(database, sql)),
     close: () => database.close(),
   };
 }
@@ -201,7 +201,7 @@ function script(
  * Runs a query and always rolls back, so that no SET survives. PGlite does not roll back the session
  * authorization, so that is restored explicitly.
  */
-async function glimpse(database: Database, sql: string): Promise<readonly Row[]> {
+async function queryAndRollBack(database: Database, sql: string): Promise<readonly Row[]> {
   const opener = await database.transaction("owner", (session) =>
     session.query("select quote_ident(session_user) as opener"),
   );

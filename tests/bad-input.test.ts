@@ -158,7 +158,7 @@ const rows: readonly Row[] = [
     "a table with an open quote, 10 MB long",
     importing,
     `${heading}\n2026-10-03,"${"a".repeat(1e7)}`,
-    "file is no CSV: in row 2 a quote is not closed",
+    "file is not valid CSV: in row 2 a quote is not closed",
   ],
   [
     "a table of too many rows",
@@ -182,19 +182,19 @@ const rows: readonly Row[] = [
     "a table with a person without a name",
     importing,
     goodTable.replace("Ann,Bea", ",Ann"),
-    '"" is no name of a person',
+    '"" is not a valid name for a person',
   ],
   [
     "an amount of a million zeros",
     importing,
     goodTable.replace("10.00", `1.${"0".repeat(1e6)}1`),
-    "characters more is no amount of its currency",
+    "characters more is not an amount of its currency",
   ],
   [
     "events with a key twice",
     balances,
     events.replace("{", '{"schema": 1,'),
-    'file:2:3: this is no JSON: the key "schema"',
+    'file:2:3: this is not valid JSON: the key "schema"',
   ],
   [
     "events with a key of prototypes",
@@ -268,7 +268,7 @@ describe("a place that is not what it should be", () => {
     [
       "a ledger in a file",
       () => ["evenly", "balances", "--data", "table.csv"],
-      "table.csv is no folder",
+      "table.csv is not a folder",
     ],
     [
       "a ledger below a file",

@@ -62,11 +62,11 @@ export const balancesOf = (scope = ""): string => `
  * goes to disk, a bound that does not grow with the ledger; workers wherever the server has some; and no
  * compiling of expressions, which takes longer than it saves.
  */
-export const ROOM = `
+export const WHOLE_LEDGER_SETTINGS = `
   set local work_mem = '32MB';
   set local parallel_setup_cost = 0;
   set local parallel_tuple_cost = 0;
   set local jit = off`;
 
 /** A lower memory limit for plans that run more steps at once, so that their total stays the same. */
-export const ROOM_FOR_MANY = "set local work_mem = '24MB'";
+export const DEEP_CHECK_SETTINGS = "set local work_mem = '24MB'";

@@ -1,7 +1,7 @@
 import type { ChangedBalance, Rebuild } from "@receipts/formats/rebuild.ts";
 import type { Database, Row, Session } from "../store/database.ts";
 import { onlyRow, textOf, textOrNull, wholeOf, wholeOrNull } from "../store/row.ts";
-import { balancesOf, ROOM } from "./projection.ts";
+import { balancesOf, WHOLE_LEDGER_SETTINGS } from "./projection.ts";
 
 /** Up to this many groups are locked individually. Above it, the whole balances table is locked. */
 const GROUPS_LOCKED_MAX = 1000;
@@ -116,7 +116,7 @@ function departedOf(database: Database, lockedMax: number): Promise<Departed> {
     if ((await session.query("select from balances limit 1")).length === 0) {
       return { departed: "all" };
     }
-    await session.script(ROOM);
+    await session.script(WHOLE_LEDGER_SETTINGS);
     const row = onlyRow(await session.query(counts));
     const [known, departed] = [Number(wholeOf(row, "known")), Number(wholeOf(row, "departed"))];
     if (departed === 0) return { known, departed: [] };
@@ -128,7 +128,7 @@ function departedOf(database: Database, lockedMax: number): Promise<Departed> {
 
 function knownOf(database: Database): Promise<number> {
   return database.transaction("snapshot", async (session) => {
-    await session.script(ROOM);
+    await session.script(WHOLE_LEDGER_SETTINGS);
     const rows = await session.query(`select count(*) as known from (${knownGroups}) as known`);
     return Number(wholeOf(onlyRow(rows), "known"));
   });
@@ -164,7 +164,9 @@ function healAll(database: Database): Promise<ChangedBalance[]> {
 
 /** Repairs the balances in `scope`. The caller holds the locks that keep appends out. */
 async function heal(session: Session, scope: string): Promise<ChangedBalance[]> {
-  await session.script(`${ROOM}; ${keep(scope)}; ${removed}; ${changed}; ${added}`);
+  await session.script(
+    `${WHOLE_LEDGER_SETTINGS}; ${keep(scope)}; ${removed}; ${changed}; ${added}`,
+  );
   return (await session.query(departedInOrder)).map(changedBalance);
 }
 

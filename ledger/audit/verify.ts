@@ -3,7 +3,7 @@ import type { DeepFindings, Verification } from "@receipts/formats/verification.
 import type { Database, Session } from "../store/database.ts";
 import { onlyRow, textOf, textOrNull, wholeOf, wholeOrNull } from "../store/row.ts";
 import { lostHeads } from "./heads.ts";
-import { ROOM, ROOM_FOR_MANY, sumsOf } from "./projection.ts";
+import { DEEP_CHECK_SETTINGS, sumsOf, WHOLE_LEDGER_SETTINGS } from "./projection.ts";
 import { brokenChains } from "./verify-chain.ts";
 import { exponentFaults, weakGuards } from "./verify-guards.ts";
 import {
@@ -48,7 +48,7 @@ export async function verifySums(
 ): Promise<
   Pick<Verification, "unbalancedJournals" | "unbalancedGroups" | "driftedBalances" | "parkedEvents">
 > {
-  await session.script(ROOM);
+  await session.script(WHOLE_LEDGER_SETTINGS);
   progress("journals");
   const journals = await unbalancedJournals(session);
   progress("balances");
@@ -60,7 +60,7 @@ export async function verifySums(
 }
 
 async function verifyDepths(session: Session, progress: Progress): Promise<DeepFindings> {
-  await session.script(ROOM_FOR_MANY);
+  await session.script(DEEP_CHECK_SETTINGS);
   progress("stamps");
   const misstamped = await misstampedBalances(session);
   progress("history");

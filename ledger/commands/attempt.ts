@@ -1,7 +1,6 @@
 import { CannotRun } from "@receipts/command-line/world.ts";
 import type { Attempt, Script } from "@receipts/formats/attempts.ts";
 import { encodeAttempts, scriptSchema } from "@receipts/formats/attempts.ts";
-import { readPlainJson } from "@receipts/formats/plain-json.ts";
 import { verifyLedger } from "../audit/verify.ts";
 import { apply } from "../delivery/apply.ts";
 import { attemptSteps } from "../scenario/attempt.ts";
@@ -9,7 +8,7 @@ import { withLedger } from "./open-ledger.ts";
 import type { OutputOptions } from "./output.ts";
 import { bookIfAsked, deliverReport } from "./output.ts";
 import type { World } from "./world.ts";
-import { readText } from "./world.ts";
+import { readJson } from "./world.ts";
 
 /**
  * `evenly attempt SCRIPT.json`: runs each step on a new ledger in memory and reports its outcome. Status 1
@@ -41,13 +40,7 @@ export async function attemptCommand(
 }
 
 function readScript(world: World, path: string): Script {
-  const text = readText(world, path);
-  const read = readPlainJson(text);
-  if (!read.ok) {
-    const { line, column, message } = read.problem;
-    throw new CannotRun(`${path}:${line}:${column}: this is no JSON: ${message}`);
-  }
-  const script = scriptSchema.safeParse(read.value);
+  const script = scriptSchema.safeParse(readJson(world, path));
   if (script.success) return script.data;
   const [issue] = script.error.issues;
   throw new CannotRun(`${path}: ${issue?.path.join(".")}: ${issue?.message}`);

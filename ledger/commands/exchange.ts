@@ -90,7 +90,7 @@ async function importInto(world: World, text: string, options: ImportOptions): P
   const { file, group, as = [], dropMissing = false } = options;
   const read = readSplitwise(text, hintsOf(options));
   if (!read.ok) throw new CannotRun(importWords(file, read.problem));
-  const said = new Map(as.map((each) => whoIsWho(each, read.value.people)));
+  const said = new Map(as.map((each) => parseAlias(each, read.value.people)));
   return withLedgerTo("make", world, options, async (database) => {
     const planned = await planImport(database, read.value, { group, said });
     if (!planned.ok) throw new CannotRun(intoWords(file, planned.problem));
@@ -112,7 +112,7 @@ async function importInto(world: World, text: string, options: ImportOptions): P
 }
 
 /** Parses `"Ann R.=Ann Rao"`. A name may contain `=`, so the file's names are tried first. */
-function whoIsWho(said: string, people: readonly string[]): readonly [string, string] {
+function parseAlias(said: string, people: readonly string[]): readonly [string, string] {
   const known = people.find((name) => said.startsWith(`${name}=`));
   const at = known?.length ?? said.indexOf("=");
   const name = said.slice(at + 1).trim();
@@ -139,7 +139,7 @@ async function readTable(
   const saved = savedText(read.octets, encoding);
   if (!saved.ok) throw new CannotRun(`cannot read ${file}: ${saved.why}`);
   if (saved.taken !== undefined) {
-    error(`${file} is no UTF-8: read as ${saved.taken}. --encoding NAME takes another.\n`);
+    error(`${file} is not UTF-8: read as ${saved.taken}. --encoding NAME takes another.\n`);
   }
   return { text: saved.text, digest: await sha256Hex(new Uint8Array(read.octets)) };
 }

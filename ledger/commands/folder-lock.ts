@@ -1,9 +1,9 @@
 import { existsSync, mkdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
+import { CannotRun } from "@receipts/command-line/world.ts";
 import { whyNot } from "@receipts/disk/why.ts";
 import type { Database } from "../store/database.ts";
 import { ENGINE_VERSION } from "../store/pglite.ts";
-import { CannotRun } from "./cannot-run.ts";
 import { holdFile } from "./hold-file.ts";
 import { olderHolder } from "./older-lock.ts";
 
@@ -17,7 +17,7 @@ export async function openLocked(
   open: (folder: string) => Promise<Database>,
 ): Promise<Database> {
   if (statSync(folder, { throwIfNoEntry: false })?.isDirectory() === false) {
-    throw new CannotRun(`${folder} is no folder: a ledger is kept in one`);
+    throw new CannotRun(`${folder} is not a folder: a ledger is kept in one`);
   }
   requireVersion(folder);
   const unlock = lockOrCannotRun(folder);
@@ -74,6 +74,6 @@ function lock(folder: string): () => void {
   if (holder === undefined) return hold.release;
   hold.release();
   throw new CannotRun(
-    `${folder} is in use by process ${holder}, an older evenly: wait until it has ended (if that process is none, delete ${older})`,
+    `${folder} is in use by process ${holder}, an older evenly: wait until it has ended (if that process is not evenly, delete ${older})`,
   );
 }

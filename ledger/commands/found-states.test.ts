@@ -160,14 +160,14 @@ const states: readonly State[] = [
     script: "create table journals (id integer)",
     login: "postgres",
     words: ["migrate"],
-    says: 'relation "journals" already exists. Something else has this name: give the ledger a database of its own',
+    says: 'relation "journals" already exists. Something else has this name: give the ledger a separate database',
   },
   {
     title: "migrate: the history of another program",
     script: "create table schema_migrations (version bigint)",
     login: "postgres",
     words: ["migrate"],
-    says: "another program keeps its history in the table schema_migrations: give the ledger a database of its own",
+    says: "another program keeps its history in the table schema_migrations: give the ledger a separate database",
   },
   {
     title: "migrate: the application, where the schema is older",

@@ -1,14 +1,13 @@
 import { CannotRun } from "@receipts/command-line/world.ts";
 import type { Head } from "@receipts/formats/heads.ts";
 import { encodeHeads, headsSchema } from "@receipts/formats/heads.ts";
-import { readPlainJson } from "@receipts/formats/plain-json.ts";
 import { readHeads } from "../audit/heads.ts";
 import type { LedgerOptions } from "./open-ledger.ts";
 import { withLedger } from "./open-ledger.ts";
 import type { OutputOptions } from "./output.ts";
 import { deliverReport, requireLedger } from "./output.ts";
 import type { World } from "./world.ts";
-import { readText } from "./world.ts";
+import { readJson } from "./world.ts";
 
 /** `evenly heads`: prints the end of each group's chain, to be stored outside this database. */
 export async function headsCommand(
@@ -26,12 +25,7 @@ export async function headsCommand(
 
 /** Reads a file that `evenly heads` wrote. */
 export function keptHeads(world: World, path: string): readonly Head[] {
-  const read = readPlainJson(readText(world, path));
-  if (!read.ok) {
-    const { line, column, message } = read.problem;
-    throw new CannotRun(`${path}:${line}:${column}: this is no JSON: ${message}`);
-  }
-  const decoded = headsSchema.safeParse(read.value);
+  const decoded = headsSchema.safeParse(readJson(world, path));
   if (decoded.success) return decoded.data.heads;
   const [issue] = decoded.error.issues;
   throw new CannotRun(

@@ -1,7 +1,7 @@
 import { spawnSync } from "node:child_process";
 import { closeSync, constants, ftruncateSync, openSync, readFileSync, writeSync } from "node:fs";
 import { hostname } from "node:os";
-import { CannotRun } from "./cannot-run.ts";
+import { CannotRun } from "@receipts/command-line/world.ts";
 
 /** An acquired file lock, or the name of the process that holds it. */
 export type Hold =

@@ -45,7 +45,7 @@ export async function withLedgerTo<Result>(
   work: (database: Database) => Promise<Result>,
 ): Promise<Result> {
   const isKept = options.database !== undefined || options.data !== undefined;
-  if (isKept) refuseTrials(options);
+  if (isKept) refuseScenarioFlags(options);
   // A ledger in memory always has to be created.
   const use = isKept ? wanted : "make";
   // Files first: a missing one must not cost the seconds that a database takes to start.
@@ -70,7 +70,7 @@ export async function withLedgerTo<Result>(
 }
 
 /** Rejects `--tamper` and `--events` for a stored ledger, which they would change for good. */
-function refuseTrials({ events, tamper = [] }: LedgerOptions): void {
+function refuseScenarioFlags({ events, tamper = [] }: LedgerOptions): void {
   if (tamper.length > 0) {
     throw new CannotRun(
       "--tamper breaks a ledger for good: it takes one in memory, so leave out --database and --data",

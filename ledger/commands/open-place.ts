@@ -1,5 +1,6 @@
 import { existsSync, statSync } from "node:fs";
 import { join } from "node:path";
+import { CannotRun } from "@receipts/command-line/world.ts";
 import type { Outcome } from "../outcome.ts";
 import { done, refused } from "../outcome.ts";
 import { unreachableWords } from "../report/database-words.ts";
@@ -7,7 +8,6 @@ import type { Database } from "../store/database.ts";
 import { openPglite } from "../store/pglite.ts";
 import { openPostgres } from "../store/postgres.ts";
 import { retrying } from "../store/retry.ts";
-import { CannotRun } from "./cannot-run.ts";
 import { openLocked } from "./folder-lock.ts";
 
 /** Where a ledger is: on a server, in a folder, or by default in memory. */

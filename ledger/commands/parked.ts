@@ -75,7 +75,7 @@ function report(
 
 function requireEvent(world: World, options: OneOptions): Place {
   if (!idSchema.safeParse(options.event).success) {
-    throw new CannotRun(`"${options.event}" is no event: expected a UUID in lower case`);
+    throw new CannotRun(`"${options.event}" is not an event id: expected a UUID in lower case`);
   }
   return requirePlace(world, options);
 }

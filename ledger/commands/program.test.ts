@@ -211,10 +211,10 @@ describe("what cannot run writes nothing, opens nothing it need not, and says ho
     [["verify-ledger", "--events", "none.json", "--result", "v"], "cannot read none.json", 0],
     [
       ["verify-ledger", "--events", "broken.json", "--result", "v"],
-      "broken.json:2:13: this is no JSON: expected a value, found `}`",
+      "broken.json:2:13: this is not valid JSON: expected a value, found `}`",
       0,
     ],
-    [["apply", "broken.json", "--result", "v"], "broken.json:2:13: this is no JSON", 0],
+    [["apply", "broken.json", "--result", "v"], "broken.json:2:13: this is not valid JSON", 0],
     [
       ["verify-ledger", "--events", "refused.json", "--result", "v"],
       `refused.json: event ${id("e1")} is refused: expense:${id("1")} is not recorded, and this builds on its version 1`,
@@ -227,7 +227,7 @@ describe("what cannot run writes nothing, opens nothing it need not, and says ho
     ],
     [
       ["rebuild-balances", "kyoto", "--events", "events.json"],
-      '"kyoto" is no group: expected a UUID in lower case',
+      '"kyoto" is not a group id: expected a UUID in lower case',
       0,
     ],
     [
@@ -237,7 +237,7 @@ describe("what cannot run writes nothing, opens nothing it need not, and says ho
     ],
     [
       ["balances", "--events", "events.json", "--as-of", "2026-02-30"],
-      '--as-of "2026-02-30" is no day',
+      '--as-of "2026-02-30" is not a date',
       0,
     ],
     [

@@ -19,7 +19,7 @@ export async function rebuildCommand(
   const place = requireLedger(world, options);
   const { group } = options;
   if (group !== undefined && !idSchema.safeParse(group).success) {
-    throw new CannotRun(`"${group}" is no group: expected a UUID in lower case`);
+    throw new CannotRun(`"${group}" is not a group id: expected a UUID in lower case`);
   }
   const report = await withLedgerTo("change", world, place, async (database) => {
     world.progress("rebuilding");

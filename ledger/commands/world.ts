@@ -1,5 +1,6 @@
 import type { World as CommandWorld } from "@receipts/command-line/world.ts";
 import { CannotRun } from "@receipts/command-line/world.ts";
+import { readPlainJson } from "@receipts/formats/plain-json.ts";
 import type { Stamps } from "../journal/stamps.ts";
 import type { Database } from "../store/database.ts";
 import type { Place, Use } from "./open-place.ts";
@@ -34,4 +35,12 @@ export function readText({ files }: World, path: string): string {
   const read = files.read(path);
   if (!read.ok) throw new CannotRun(`cannot read ${path}: ${read.why}`);
   return read.text;
+}
+
+/** Reads a JSON file. Throws `CannotRun` with the position of a syntax error. */
+export function readJson(world: World, path: string): unknown {
+  const read = readPlainJson(readText(world, path));
+  if (read.ok) return read.value;
+  const { line, column, message } = read.problem;
+  throw new CannotRun(`${path}:${line}:${column}: this is not valid JSON: ${message}`);
 }

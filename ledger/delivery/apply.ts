@@ -111,7 +111,7 @@ function applicationOf(
 ): Application {
   if (recording?.ok === false) return { event, tag: "refused", problem: recording.problem };
   if (delivery === undefined || delivery.tag === "waiting") {
-    throw new Error(`event ${event.id} came to nothing`);
+    throw new Error(`event ${event.id} has no outcome`);
   }
   return { event, ...delivery };
 }

@@ -1,7 +1,7 @@
 import type { Event } from "@receipts/formats/events.ts";
 import type { Session } from "../store/database.ts";
 import { countOf, textOf, textOrNull, truthOf } from "../store/row.ts";
-import { membersOf, subjectOf } from "./event.ts";
+import { membersOf, subjectId, subjectOf } from "./event.ts";
 import type { RecordProblem } from "./problem.ts";
 
 /** The application's records for a batch of events, including what the transaction has added so far. */
@@ -26,11 +26,6 @@ type Movement = {
   readonly event: string;
   readonly reversal: string | null;
 };
-
-type MovementEvent = Extract<
-  Event,
-  { readonly type: `${"settlement" | "write_off" | "exchange"}.${string}` }
->;
 
 const MOVEMENTS = ["settlement", "write_off", "exchange"] as const;
 
@@ -96,7 +91,7 @@ async function movementsOf(
 ): Promise<Map<string, Movement>> {
   const found = new Map<string, Movement>();
   for (const name of MOVEMENTS) {
-    const own = events.filter((event) => event.type.startsWith(`${name}.`)).filter(isMovement);
+    const own = events.filter((event) => event.type.startsWith(`${name}.`));
     if (own.length === 0) continue;
     // An older ledger has write-offs but no table for their reversals.
     const reversed = own.some(({ type }) => type.endsWith(".reversed"));
@@ -107,7 +102,7 @@ async function movementsOf(
        from ${name}s as m
        ${reversed ? `left join ${name}_reversals as r using (${name}_id)` : ""}
        where m.${name}_id = any($1::uuid[])`,
-      [[...new Set(own.map(movementId))]],
+      [[...new Set(own.map(subjectId))]],
     );
     for (const row of rows) {
       found.set(`${name}:${textOf(row, "id")}`, {
@@ -118,25 +113,6 @@ async function movementsOf(
     }
   }
   return found;
-}
-
-function isMovement(event: Event): event is MovementEvent {
-  return MOVEMENTS.some((name) => event.type.startsWith(`${name}.`));
-}
-
-/** Returns the id of the settlement, write-off or exchange. */
-export function movementId(event: MovementEvent): string {
-  switch (event.type) {
-    case "settlement.recorded":
-    case "settlement.reversed":
-      return event.settlement;
-    case "write_off.recorded":
-    case "write_off.reversed":
-      return event.writeOff;
-    case "exchange.recorded":
-    case "exchange.reversed":
-      return event.exchange;
-  }
 }
 
 /** Returns the id of the event that already recorded this fact, if any. */
@@ -205,10 +181,7 @@ function versionObjection(
 }
 
 /** Checks that the movement being reversed is recorded, in the same group. */
-function movementObjection(
-  { movements }: Business,
-  event: MovementEvent,
-): RecordProblem | undefined {
+function movementObjection({ movements }: Business, event: Event): RecordProblem | undefined {
   const subject = subjectOf(event);
   const recorded = movements.get(subject);
   if (recorded === undefined) return { code: "not_there", subject };

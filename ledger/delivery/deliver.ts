@@ -58,7 +58,7 @@ export async function deliverPatiently(
   patience: number,
 ): Promise<Delivery | Waiting> {
   const [delivery] = await deliverAll(database, [event], { stampsFor: () => stamps, patience });
-  if (delivery === undefined) throw new Error(`event ${event.id} came to nothing`);
+  if (delivery === undefined) throw new Error(`event ${event.id} has no outcome`);
   return delivery;
 }
 
@@ -154,7 +154,7 @@ export async function deliverIn(
     deliveries.push({ tag: "applied", journals: made.value.map(appendedOf) });
   }
   const narrow =
-    fresh.length > 1 && events.length > 1 ? await narrowBalance(session, fresh) : undefined;
+    fresh.length > 1 && events.length > 1 ? await overflowRisk(session, fresh) : undefined;
   if (narrow !== undefined) return refused(narrow);
   const appended = await appendStamped(session, fresh);
   if (!appended.ok) return appended;
@@ -167,7 +167,7 @@ export async function deliverIn(
  * Returns an overflow problem if a balance could leave its range partway through the batch, which the batch's
  * total would hide. The caller then splits the batch.
  */
-async function narrowBalance(
+async function overflowRisk(
   session: Session,
   journals: readonly Made[],
 ): Promise<AppendProblem | undefined> {

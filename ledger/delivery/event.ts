@@ -13,21 +13,14 @@ export function membersOf(event: Event): readonly string[] {
 
 /** Returns the key of the thing that an event is about. Events with one subject are delivered in order. */
 export function subjectOf(event: Event): string {
-  switch (event.type) {
-    case "expense.created":
-    case "expense.amended":
-    case "expense.deleted":
-      return `expense:${event.expense}`;
-    case "settlement.recorded":
-    case "settlement.reversed":
-      return `settlement:${event.settlement}`;
-    case "write_off.recorded":
-    case "write_off.reversed":
-      return `write_off:${event.writeOff}`;
-    case "exchange.recorded":
-    case "exchange.reversed":
-      return `exchange:${event.exchange}`;
-  }
+  return `${event.type.slice(0, event.type.indexOf("."))}:${subjectId(event)}`;
+}
+
+/** Returns the id of the expense, settlement, write-off or exchange that an event is about. */
+export function subjectId(event: Event): string {
+  if ("expense" in event) return event.expense;
+  if ("settlement" in event) return event.settlement;
+  return "writeOff" in event ? event.writeOff : event.exchange;
 }
 
 /** Returns the event's position, from 1, in its subject's history. Mirrors the SQL function `place_in_subject`. */

@@ -1,6 +1,6 @@
 import type { Outcome } from "../outcome.ts";
 import { done, refused } from "../outcome.ts";
-import type { Database } from "../store/database.ts";
+import type { Database, Row } from "../store/database.ts";
 import { countOf, textOf } from "../store/row.ts";
 
 /** A row of the outbox as it is handed over. The payload is the text of an event, unread. */
@@ -66,14 +66,7 @@ export async function relayBatch(
   );
   const last = rows.at(-1);
   if (last === undefined) return 0;
-  await handle(
-    rows.map((row) => ({
-      event: textOf(row, "event"),
-      group: textOf(row, "group"),
-      type: textOf(row, "type"),
-      payload: textOf(row, "payload"),
-    })),
-  );
+  await handle(rows.map(outboxRowOf));
   await database.transaction("append", (session) =>
     session.query(advance, [
       consumer,
@@ -83,6 +76,15 @@ export async function relayBatch(
     ]),
   );
   return rows.length;
+}
+
+export function outboxRowOf(row: Row): OutboxRow {
+  return {
+    event: textOf(row, "event"),
+    group: textOf(row, "group"),
+    type: textOf(row, "type"),
+    payload: textOf(row, "payload"),
+  };
 }
 
 /** Why the transaction ids of the outbox cannot be this cluster's. */

@@ -22,7 +22,7 @@ export type Recording = Outcome<Recorded, RecordProblem>;
 /** Writes a fact and its outbox event in one transaction. */
 export async function record(database: Database, event: Event): Promise<Recording> {
   const [recording] = await recordAll(database, [event]);
-  if (recording === undefined) throw new Error(`event ${event.id} came to nothing`);
+  if (recording === undefined) throw new Error(`event ${event.id} has no outcome`);
   return recording;
 }
 

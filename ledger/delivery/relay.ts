@@ -6,7 +6,7 @@ import { textOf } from "../store/row.ts";
 import { deliverAll } from "./deliver.ts";
 import { parkUnreadable } from "./hold.ts";
 import type { OutboxRow } from "./outbox.ts";
-import { relayBatch } from "./outbox.ts";
+import { outboxRowOf, relayBatch } from "./outbox.ts";
 
 /** The consumer that is the ledger itself. */
 const CONSUMER = "ledger";
@@ -95,10 +95,5 @@ async function waiting(database: Database): Promise<readonly OutboxRow[]> {
       from waiting_events
       order by subject, place_in_subject(event_type, payload), event_id`),
   );
-  return rows.map((row) => ({
-    event: textOf(row, "event"),
-    group: textOf(row, "group"),
-    type: textOf(row, "type"),
-    payload: textOf(row, "payload"),
-  }));
+  return rows.map(outboxRowOf);
 }

@@ -198,10 +198,10 @@ describe("import from Splitwise", () => {
     ],
     ["2026-10-03,A,General,10.00,EUR,5.00,-5.00", "7 cells where the heading has 8"],
     ["03/10/2026,A,General,10.00,EUR,5.00,-5.00,0", '"03/10/2026" may be one of two days'],
-    ["3 Okt,A,General,10.00,EUR,5.00,-5.00,0", '"3 Okt" is no day'],
-    ["2026-10-03,A,General,10.00,EURO,5.00,-5.00,0", '"EURO" is no currency'],
-    ["2026-10-03,A,General,10.5,JPY,5,-5,0", '"10.5" is no amount'],
-    ["2026-10-03,A,General,10.00,EUR,5.005,-5.005,0", '"5.005" is no amount'],
+    ["3 Okt,A,General,10.00,EUR,5.00,-5.00,0", '"3 Okt" is not a date'],
+    ["2026-10-03,A,General,10.00,EURO,5.00,-5.00,0", '"EURO" is not an ISO 4217 currency'],
+    ["2026-10-03,A,General,10.5,JPY,5,-5,0", '"10.5" is not an amount'],
+    ["2026-10-03,A,General,10.00,EUR,5.005,-5.005,0", '"5.005" is not an amount'],
     [`2026-10-03,${"a".repeat(201)},General,10.00,EUR,5.00,-5.00,0`, "longer than 200 characters"],
   ])("%s is refused: %s", async (row, words) => {
     const good = "2026-10-03,A,General,10.00,EUR,5.00,-5.00,0.00";
@@ -217,9 +217,12 @@ describe("import from Splitwise", () => {
     ["Date,Amount\n", "expected Date"],
     ['"', "in row 1 a quote is not closed"],
     [file(" ").replace("Bea", "Ann"), 'two people are called "Ann"'],
-    [file(" ").replace("Bea", ""), '"" is no name of a person'],
-    [file(" ").replace("Bea", "\ud800"), '"\\ud800" is no name of a person'],
-    [file(`2026-10-03,A,General,1.${"0".repeat(1e5)}1,EUR,0,0,0`), "characters more is no amount"],
+    [file(" ").replace("Bea", ""), '"" is not a valid name for a person'],
+    [file(" ").replace("Bea", "\ud800"), '"\\ud800" is not a valid name for a person'],
+    [
+      file(`2026-10-03,A,General,1.${"0".repeat(1e5)}1,EUR,0,0,0`),
+      "characters more is not an amount",
+    ],
     [file("x\n".repeat(200)), "and 100 more"],
   ])("%j is no such file", async (text, words) => {
     const outcome = await importSplitwise(text, "Flat");

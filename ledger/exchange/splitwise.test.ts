@@ -84,6 +84,6 @@ describe("exports of Splitwise", () => {
       lines.map((line) => line.toLowerCase()),
     );
     expect(told(text.normalize("NFD"))).toEqual(lines);
-    expect(told(text.replace("10.00", ""))[1]).toContain('row 2: "" is no amount');
+    expect(told(text.replace("10.00", ""))[1]).toContain('row 2: "" is not an amount');
   });
 });

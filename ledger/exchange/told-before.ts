@@ -83,7 +83,7 @@ export async function toldBefore(session: Session, group: string): Promise<reado
 function kindOf(text: string): Entry["kind"] {
   const kinds = ["expense", "payment", "forgiven", "exchange"] as const;
   const kind = kinds.find((each) => each === text);
-  if (kind === undefined) throw new Error(`${text} is no kind of entry`);
+  if (kind === undefined) throw new Error(`${text} is not a kind of entry`);
   return kind;
 }
 

@@ -34,7 +34,7 @@ export async function appendAll(
   const answers = new Map<JournalDraft, Appended>();
   // A key that occurs twice goes into a later pass, which finds it stored.
   for (let rest = drafts; rest.length > 0; ) {
-    const { first, again } = byFirstTelling(rest);
+    const { first, again } = splitRepeatedKeys(rest);
     const problem = await appendDistinct(session, first, { stamps, answers });
     if (problem !== undefined) return refused(problem);
     rest = again;
@@ -105,7 +105,7 @@ function replayed({ key }: JournalDraft, row: Row): Appended {
   return { journal: textOf(row, "journal"), key, replayed: true };
 }
 
-function byFirstTelling(drafts: readonly JournalDraft[]): {
+function splitRepeatedKeys(drafts: readonly JournalDraft[]): {
   readonly first: readonly JournalDraft[];
   readonly again: readonly JournalDraft[];
 } {

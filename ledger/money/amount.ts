@@ -31,7 +31,7 @@ export function parseAmount(text: string, currency: string): Outcome<Minor, Mone
  */
 export function formatAmount(minor: bigint, currency: string): string {
   const exponent = exponentOf(currency);
-  if (exponent === undefined) throw new Error(`${currency} is no ISO 4217 currency`);
+  if (exponent === undefined) throw new Error(`${currency} is not an ISO 4217 currency`);
   const [whole = "", ...fraction] = decimalText(minor, exponent).split(".");
   return [whole.replaceAll(/\B(?=(?:\d{3})+$)/g, ","), ...fraction].join(".");
 }

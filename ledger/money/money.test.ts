@@ -92,7 +92,7 @@ describe("parse and format", () => {
   });
 
   test("an amount is not written in a currency nobody knows", () => {
-    expect(() => formatAmount(1n, "ABC")).toThrow("ABC is no ISO 4217 currency");
+    expect(() => formatAmount(1n, "ABC")).toThrow("ABC is not an ISO 4217 currency");
   });
 });
 

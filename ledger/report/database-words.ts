@@ -26,7 +26,7 @@ export function migrationWords(problem: MigrationProblem): string {
     case "newer":
       return `the database has the migration ${problem.name}, which this program does not know: use a newer one`;
     case "foreign":
-      return `another program keeps its history in the table ${problem.name}: give the ledger a database of its own`;
+      return `another program keeps its history in the table ${problem.name}: give the ledger a separate database`;
     case "edited": {
       const [before, now] = [problem.applied.slice(0, 8), problem.now.slice(0, 8)];
       return `${problem.name} was applied as ${before}, but it or one before it reads ${now} now: add a migration instead of editing one`;
@@ -91,7 +91,7 @@ const workingAdvice: Advice = [
     /^(42P01|42883)/,
     "A part of the ledger is missing: let its owner run `evenly migrate`, or restore it from a backup",
   ],
-  [/^(42P07|42710|42723)/, "Something else has this name: give the ledger a database of its own"],
+  [/^(42P07|42710|42723)/, "Something else has this name: give the ledger a separate database"],
   [/^(3F000)/, "Let the database's owner give this login a schema"],
   [/^(53|54|58)/, "Mend the server, and try again"],
   [

@@ -15,7 +15,7 @@ export function intoWords(file: string, problem: IntoProblem): string {
         .map((doubt) => `${file}: ${doubtWords(doubt, problem.group)}`)
         .join("\n");
     case "several_groups":
-      return `several groups are called so: name one by its id, ${problem.ids.join(" or ")}`;
+      return `several groups have this name: name one by its id, ${problem.ids.join(" or ")}`;
   }
 }
 

@@ -6,17 +6,17 @@ import { amountText } from "./words.ts";
 export function importWords(file: string, problem: ImportProblem): string {
   switch (problem.code) {
     case "empty":
-      return `${file} is no CSV: the file is empty`;
+      return `${file} is not valid CSV: the file is empty`;
     case "quote":
-      return `${file} is no CSV: in row ${problem.row} a quote is not closed, or stands in a cell without quotes around it`;
+      return `${file} is not valid CSV: in row ${problem.row} a quote is not closed, or stands in a cell without quotes around it`;
     case "length":
       return `${file}: row ${problem.row} is one too many: take the file apart`;
     case "heading":
       return `${file}:${problem.row}: expected Date,Description,Category,Cost,Currency and then two people or more, found ${inMessage(problem.found.join(","))}`;
     case "name":
       return problem.of === "group"
-        ? `${inMessage(problem.name)} is no name for a group: write --group with one line of 1 to 200 characters without spaces at its ends`
-        : `${file}:1: ${inMessage(problem.name)} is no name of a person: expected one line of 1 to 200 characters without spaces at its ends`;
+        ? `${inMessage(problem.name)} is not a valid name for a group: write --group with one line of 1 to 200 characters without spaces at its ends`
+        : `${file}:1: ${inMessage(problem.name)} is not a valid name for a person: expected one line of 1 to 200 characters without spaces at its ends`;
     case "name_twice":
       return `${file}:1: two people are called ${inMessage(problem.name)}: give one of them another name`;
     case "day_orders":
@@ -43,15 +43,15 @@ function rowWords(problem: RowProblem): string {
     case "cells":
       return `${problem.found} cells where the heading has ${problem.expected}`;
     case "date":
-      return `${inMessage(problem.text)} is no day: write 2026-10-03`;
+      return `${inMessage(problem.text)} is not a date: write 2026-10-03`;
     case "date_unclear":
       return `${inMessage(problem.text)} may be one of two days: say --dates day-first or --dates month-first`;
     case "currency":
-      return `${inMessage(problem.text)} is no currency of ISO 4217`;
+      return `${inMessage(problem.text)} is not an ISO 4217 currency`;
     case "former_currency":
       return `${problem.currency} ended in ${problem.ended}, before that day: correct the date or the currency`;
     case "amount":
-      return `${inMessage(problem.text)} is no amount of its currency`;
+      return `${inMessage(problem.text)} is not an amount of its currency`;
     case "amount_unclear":
       return `${inMessage(problem.text)} may have thousands or decimals: write it without a sign for thousands`;
     case "title":

@@ -11,7 +11,7 @@ export function inWords(problem: RecordProblem | ParkReason): string {
     case "unknown_group":
       return `no group ${problem.group} is declared`;
     case "unknown_member":
-      return `${problem.member} is no member of the group`;
+      return `${problem.member} is not a member of the group`;
     case "version_conflict":
       return problem.current === null
         ? `${problem.subject} is not recorded, and this builds on its version ${problem.offered}`
@@ -58,17 +58,17 @@ function postingWords(problem: PostingProblem): string {
 export function moneyWords(problem: MoneyProblem): string {
   switch (problem.code) {
     case "unknown_currency":
-      return `${problem.currency} is no currency of ISO 4217`;
+      return `${problem.currency} is not an ISO 4217 currency`;
     case "former_currency":
       return `${problem.currency} ended in ${problem.ended}, before the day of this entry: correct the date or the currency`;
     case "malformed_amount":
-      return `"${problem.text}" is no amount: write digits and a point, such as 12.34`;
+      return `"${problem.text}" is not an amount: write digits and a point, such as 12.34`;
     case "too_many_decimals":
       return `${problem.currency} has ${problem.exponent} decimals, and "${problem.text}" has more`;
     case "out_of_range":
       return `${problem.value} minor ${problem.currency} is more than an int64 holds`;
     case "malformed_rate":
-      return `"${problem.rate}" is no rate: write a positive decimal, such as 0.58`;
+      return `"${problem.rate}" is not a rate: write a positive decimal, such as 0.58`;
     case "same_currency":
       return `${problem.currency} stands on both sides of the exchange`;
     case "worth_nothing":

@@ -31,7 +31,7 @@ describe.for(await installations())("on $name", (installation) => {
     await client.end();
   }
 
-  /** A ledger in a database of its owner's name, and the role of its application. */
+  /** A ledger in a separate databaseer's name, and the role of its application. */
   async function ledgerOf(owner: string, migrations = migrationSources, ...first: string[]) {
     await asSuperuser(
       "postgres",

@@ -118,5 +118,9 @@ export function readDay(
 ): Result<string> {
   if (date === undefined) return done(today);
   if (isCalendarDate(date)) return done(date);
-  return failed("date", `"${date}" is no day: write a date that exists, such as 2026-10-03`, date);
+  return failed(
+    "date",
+    `"${date}" is not a date: write a date that exists, such as 2026-10-03`,
+    date,
+  );
 }

@@ -71,7 +71,7 @@ function readRates(into: string, rates: readonly string[]): Result<ReadonlyMap<s
     const isRate = /^(?=.*[1-9])\d{1,30}(\.\d{1,30})?$/.test(rate);
     if (!isRate || exponentOf(code) === undefined) {
       const expected = `write what one unit is worth in ${into}, such as JPY=0.0061`;
-      return failed("malformed_rate", `"${text}" is no rate: ${expected}`, text);
+      return failed("malformed_rate", `"${text}" is not a rate: ${expected}`, text);
     }
     read.set(code, rate);
   }

@@ -89,7 +89,7 @@ function readMembers(typed: readonly string[]): Result<readonly string[]> {
     const name = readName(each);
     if (!name.ok) return name;
     if (names.includes(name.value)) {
-      return failed("named_twice", `${name.value} is named twice: call one of them otherwise`);
+      return failed("named_twice", `${name.value} is named twice: give one of them another name`);
     }
     names.push(name.value);
   }
@@ -203,7 +203,7 @@ function readName(typed: string): Result<string> {
   if (read.success) return done(read.data);
   return failed(
     "name",
-    `${inMessage(typed)} is no name: one is a line of 1 to 200 characters`,
+    `${inMessage(typed)} is not a valid name: write one line of 1 to 200 characters`,
     typed,
   );
 }

@@ -175,5 +175,5 @@ function readPart(text: string, currency: string): Result<Part> {
   if (amount.problem.code !== "malformed_amount")
     return failed("amount", moneyWords(amount.problem));
   const forms = joined(["an amount (12.34)", "more or less (+5)", "shares (2x)", "per cent (60%)"]);
-  return failed("part", `${inMessage(text)} is no part of a total: there are ${forms}`);
+  return failed("part", `${inMessage(text)} is not a part of a total: there are ${forms}`);
 }

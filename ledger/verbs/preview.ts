@@ -21,7 +21,7 @@ export async function previewing(
   if (Number.isNaN(Date.parse(at))) {
     return failed(
       "shape",
-      `"${at}" is no moment: write one such as 2026-10-03T09:12:00.000Z`,
+      `"${at}" is not a timestamp: write one such as 2026-10-03T09:12:00.000Z`,
       "at",
     );
   }

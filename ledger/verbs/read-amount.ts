@@ -14,7 +14,7 @@ export type Amount = { readonly currency: string; readonly minor: Minor };
 export function readAmount(text: string): Result<Amount> {
   const [, number, code] = /^\s*(\S+)\s+(\S+)\s*$/.exec(text) ?? [];
   if (number === undefined || code === undefined) {
-    const problem = `${inMessage(text)} is no amount with its currency: write one such as 120.50 EUR`;
+    const problem = `${inMessage(text)} is not an amount with its currency: write one such as 120.50 EUR`;
     return failed("amount", problem, text);
   }
   const currency = code.toUpperCase();

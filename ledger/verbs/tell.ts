@@ -118,7 +118,7 @@ async function applied(
       continue;
     }
     const { event } = application;
-    if (application.tag === "refused" && isToldBySqlAlone(application.problem)) {
+    if (application.tag === "refused" && hasOnlyOutboxRow(application.problem)) {
       const delivery = await tellAlone(database, event, stamps);
       if (delivery.tag === "applied") {
         journals.push(...delivery.journals.map(({ journal }) => journal));
@@ -132,7 +132,7 @@ async function applied(
 }
 
 /** Returns whether the corrected entry has no application row, as when SQL wrote only its outbox event. */
-function isToldBySqlAlone(problem: RecordProblem): boolean {
+function hasOnlyOutboxRow(problem: RecordProblem): boolean {
   if (problem.code === "not_there") return true;
   return problem.code === "version_conflict" && problem.current === null;
 }

@@ -73,7 +73,7 @@ describe("how a total of 120 EUR is shared", () => {
     ["Asha=60%,Jonas", "where one has per cent, all have: write them as Asha=60%,Jonas=40%"],
     ["Asha=2x,Jonas=5", "where one has shares, all have: write them as Asha=2x,Jonas"],
     ["Asha,Jonas,ash", "Asha is named twice"],
-    ["Asha=much,Jonas", '"much" is no part of a total'],
+    ["Asha=much,Jonas", '"much" is not a part of a total'],
     ["Asha=1.234,Jonas", 'EUR has 2 decimals, and "1.234" has more'],
     ["Asha=200,Jonas", "Jonas would have -80.00 EUR of 120.00 EUR"],
     ["Zoë", 'there is no "Zoë" in Trip'],
@@ -102,12 +102,12 @@ test.each([
   ["1,234.50 eur", "1,234.50 EUR"],
   ["17,067 JPY", "17,067 JPY"],
   ["-20 EUR", "got back 20.00 EUR"],
-  ["120,50 EUR", '"120,50" is no amount'],
-  ["1,200 KWD", '"1,200" is no amount'],
+  ["120,50 EUR", '"120,50" is not an amount'],
+  ["1,200 KWD", '"1,200" is not an amount'],
   ["120.50", "no amount with its currency"],
   ["0 EUR", "the amount is 0"],
   ["12.5 JPY", "JPY has 0 decimals"],
-  ["12 XYZ", "XYZ is no currency"],
+  ["12 XYZ", "XYZ is not an ISO 4217 currency"],
 ])("an amount of %s", async (amount, expected) => {
   const spending = { title: "Dinner", amount, paid: "Asha" };
   expect(await said(add(ledger, spending, { ...now(), preview: true }))).toContain(expected);
@@ -142,7 +142,9 @@ test("payments and debts that are let go", async () => {
     "Jonas stands on both sides",
   );
   expect(await said(pay(ledger, { ...paying, amount: "-3 EUR" }, now()))).toContain("more than 0");
-  expect(await said(pay(ledger, { ...paying, date: "2026-02-30" }, now()))).toContain("is no day");
+  expect(await said(pay(ledger, { ...paying, date: "2026-02-30" }, now()))).toContain(
+    "is not a date",
+  );
 });
 
 test("groups and members are called otherwise, each name once", async () => {
@@ -308,9 +310,11 @@ describe("a trip in three currencies", () => {
       /^what is 1 (JPY|INR) in EUR\?/,
     );
     expect(await settled({ rates: { into: "EUR", rates: ["JPY=-1"] } })).toContain(
-      '"JPY=-1" is no rate',
+      '"JPY=-1" is not a rate',
     );
-    expect(await settled({ rates: { into: "EURO", rates: [] } })).toContain("EURO is no currency");
+    expect(await settled({ rates: { into: "EURO", rates: [] } })).toContain(
+      "EURO is not an ISO 4217 currency",
+    );
     const text = await settled({ rates });
     expect(text).toMatch(/exchanged 16,000 JPY for 97\.60 EUR with Asha/);
     expect(await owed(group)).toEqual([]);

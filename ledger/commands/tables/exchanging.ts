@@ -37,7 +37,7 @@ const tableHints = {
     takes: "word",
     about: "the category of payments, where the file's language is not known",
   },
-  encoding: { takes: "name", about: "of a file that is no UTF-8, such as windows-1250" },
+  encoding: { takes: "name", about: "of a file that is not UTF-8, such as windows-1250" },
 } as const satisfies Flags;
 
 export const importFile = command({
