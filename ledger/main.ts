@@ -7,5 +7,11 @@ import { evenlyInShell } from "./shell-commands.ts";
 // PostgreSQL's parser, which no command gains back.
 setFlagsFromString("--no-wasm-tier-up");
 setFlagsFromString("--no-wasm-dynamic-tiering");
+// Also skips the call counters that only that compiler reads, and validates each function on its first call.
+// Older versions of V8 name these flags differently.
+if (Number.parseInt(process.versions.v8, 10) >= 13) {
+  setFlagsFromString("--no-wasm-inlining");
+  setFlagsFromString("--wasm-lazy-validation");
+}
 
 await runInShell(evenlyInShell, thisMachine());

@@ -2,8 +2,7 @@ import { existsSync, mkdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { CannotRun } from "@receipts/command-line/world.ts";
 import { whyNot } from "@receipts/disk/why.ts";
-import type { Database } from "../store/database.ts";
-import { ENGINE_VERSION } from "../store/pglite.ts";
+import { type Database, ENGINE_VERSION } from "../store/database.ts";
 import { holdFile } from "./hold-file.ts";
 import { olderHolder } from "./older-lock.ts";
 

@@ -5,8 +5,6 @@ import type { Outcome } from "../outcome.ts";
 import { done, refused } from "../outcome.ts";
 import { unreachableWords } from "../report/database-words.ts";
 import type { Database } from "../store/database.ts";
-import { openPglite } from "../store/pglite.ts";
-import { openPostgres } from "../store/postgres.ts";
 import { retrying } from "../store/retry.ts";
 import { openLocked } from "./folder-lock.ts";
 
@@ -35,11 +33,17 @@ export async function openPlace(
 ): Promise<Outcome<Database, OpenProblem>> {
   if (data !== undefined) return openFolder(data, use);
   if (database === undefined) return done(await openPglite());
+  const { openPostgres } = await import("../store/postgres.ts");
   try {
     return done(retrying(await openPostgres(database)));
   } catch (error) {
     return refused({ code: "unreachable", message: unreachableWords(error) });
   }
+}
+
+/** Loads the engine on demand: a command needs at most one of the two drivers. */
+async function openPglite(folder?: string): Promise<Database> {
+  return (await import("../store/pglite.ts")).openPglite(folder);
 }
 
 async function openFolder(folder: string, use: Use): Promise<Outcome<Database, OpenProblem>> {

@@ -24,6 +24,12 @@ export type Session = {
  */
 export type TransactionMode = "append" | "snapshot" | "owner";
 
+/** What a caller promises about a transaction. A database may ignore it. */
+type TransactionHints = {
+  /** The work is one query that changes no setting, so it needs neither BEGIN nor COMMIT. */
+  readonly isOneQuery: true;
+};
+
 /** The interface through which all of the ledger reaches PostgreSQL. */
 export type Database = {
   /**
@@ -33,6 +39,7 @@ export type Database = {
   transaction<Result>(
     mode: TransactionMode,
     work: (session: Session) => Promise<Result>,
+    hints?: TransactionHints,
   ): Promise<Result>;
   close(): Promise<void>;
 };
@@ -46,3 +53,6 @@ export const TRANSACTION_START: Readonly<Record<TransactionMode, string>> = {
   snapshot: "set transaction isolation level repeatable read read only",
   owner: "set transaction isolation level read committed",
 };
+
+/** PGlite's major version of PostgreSQL. It cannot read folders of another version. */
+export const ENGINE_VERSION = "18";

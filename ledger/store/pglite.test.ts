@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { storeConformance } from "../testing/store.conformance.ts";
-import { ENGINE_VERSION, openPglite } from "./pglite.ts";
+import { ENGINE_VERSION } from "./database.ts";
+import { openPglite } from "./pglite.ts";
 
 storeConformance("PGlite in memory", () => openPglite());
 

@@ -31,9 +31,6 @@ export type EngineFiles = {
   readonly image: Blob;
 };
 
-/** PGlite's major version of PostgreSQL. It cannot read folders of another version. */
-export const ENGINE_VERSION = "18";
-
 /**
  * Opens PostgreSQL inside this process. A string names persistent storage: a folder under Node, or
  * `idb://name` in a browser. Otherwise the data is in memory. Transactions share one connection and run one at
