@@ -12,12 +12,13 @@ export async function applyCommand(
   { file, ...options }: Place & OutputOptions & { readonly file: string },
 ): Promise<number> {
   const events = readEvents(world, file);
+  const wantsJson = options.format === "json" || options.result !== undefined;
   const { all, ...report } = await withLedgerTo("make", world, options, async (database) => {
     const applications = applicationsOf(await applied(world, database, events));
     return {
       all: applications.events,
       text: applicationsText(applications),
-      json: encodeApplications(applications),
+      json: wantsJson ? encodeApplications(applications) : "",
       ...(await bookIfAsked(database, options)),
     };
   });

@@ -8,12 +8,13 @@ import { attempt } from "../store/attempt.ts";
 import type { Database, Session } from "../store/database.ts";
 import { textOf } from "../store/row.ts";
 import { batchesOf } from "./batches.ts";
+import type { Business } from "./business.ts";
 import type { Delivery, Handing, ParkReason, Waiting } from "./deliver.ts";
 import { deliverAll, deliverIn, lockGroups } from "./deliver.ts";
 import { groupOf, subjectOf } from "./event.ts";
 import type { RecordProblem } from "./problem.ts";
-import type { Recording } from "./record.ts";
-import { recordAll, recordIn } from "./record.ts";
+import type { Prepared, Recording } from "./record.ts";
+import { prepare, recordAll, recordIn } from "./record.ts";
 
 /** The outcome of applying one event. */
 export type Application = { readonly event: Event } & (
@@ -46,8 +47,25 @@ export async function apply(
   if (!declared.ok) return declared;
   const stamps = stampsFor(events, live);
   const applications: Application[] = [];
-  for (const batch of batchesOf(events.events, subjectOf)) {
-    applications.push(...(await applyBatch(database, batch, { stampsFor: stamps, patience: 0 })));
+  const members = new Map(
+    events.groups.map((group) => [group.id, new Set(group.members.map(({ id }) => id))]),
+  );
+  const batches = batchesOf(events.events, subjectOf);
+  let next: readonly Prepared[] | undefined;
+  for (const [index, batch] of batches.entries()) {
+    const prepared = next ?? batch.map(prepare);
+    next = undefined;
+    const meanwhile = () => {
+      next ??= batches[index + 1]?.map(prepare);
+    };
+    applications.push(
+      ...(await applyBatch(database, prepared, {
+        stampsFor: stamps,
+        patience: 0,
+        meanwhile,
+        members,
+      })),
+    );
     progress?.(applications.length);
   }
   return done(applications);
@@ -72,12 +90,13 @@ export async function declareGroups(
 /** Applies a batch in one transaction. If the database refuses it, bisects to find the offending event. */
 async function applyBatch(
   database: Database,
-  events: readonly Event[],
-  handing: Handing,
+  prepared: readonly Prepared[],
+  handing: Handing & { readonly members: Business["groups"] },
 ): Promise<readonly Application[]> {
+  const events = prepared.map(({ event }) => event);
   const applied = await attempt(database, "append", async (session) => {
     await lockGroups(session, events.map(groupOf));
-    const recordings = await recordIn(session, events);
+    const recordings = await recordIn(session, prepared, handing.members);
     const recorded = events.filter((_, index) => recordings[index]?.ok);
     const delivered = await deliverIn(session, recorded, handing);
     if (!delivered.ok) return delivered;
@@ -99,8 +118,8 @@ async function applyBatch(
   }
   const half = events.length >> 1;
   return [
-    ...(await applyBatch(database, events.slice(0, half), handing)),
-    ...(await applyBatch(database, events.slice(half), handing)),
+    ...(await applyBatch(database, prepared.slice(0, half), handing)),
+    ...(await applyBatch(database, prepared.slice(half), handing)),
   ];
 }
 

@@ -29,10 +29,15 @@ type Movement = {
 
 const MOVEMENTS = ["settlement", "write_off", "exchange"] as const;
 
-/** Reads the records needed to validate these events. */
-export async function readBusiness(session: Session, events: readonly Event[]): Promise<Business> {
+/** Reads the records needed to validate these events. `declared` has members that are known to be stored. */
+export async function readBusiness(
+  session: Session,
+  events: readonly Event[],
+  declared: Business["groups"] = new Map(),
+): Promise<Business> {
+  const areDeclared = events.every((event) => memberObjection(declared, event) === undefined);
   return {
-    groups: await groupsOf(session, events),
+    groups: areDeclared ? declared : await groupsOf(session, events),
     expenses: await expensesOf(session, events),
     movements: await movementsOf(session, events),
   };
@@ -140,10 +145,8 @@ function placeIn(version: number, deleted: boolean): string {
 
 /** Returns why this event cannot follow what is recorded, or undefined. */
 export function objection(business: Business, event: Event): RecordProblem | undefined {
-  const members = business.groups.get(event.group);
-  if (members === undefined) return { code: "unknown_group", group: event.group };
-  const stranger = membersOf(event).find((member) => !members.has(member));
-  if (stranger !== undefined) return { code: "unknown_member", member: stranger };
+  const unknown = memberObjection(business.groups, event);
+  if (unknown !== undefined) return unknown;
   switch (event.type) {
     case "expense.created":
       return versionObjection(business, event, 0);
@@ -160,6 +163,13 @@ export function objection(business: Business, event: Event): RecordProblem | und
     case "exchange.recorded":
       return undefined;
   }
+}
+
+function memberObjection(groups: Business["groups"], event: Event): RecordProblem | undefined {
+  const members = groups.get(event.group);
+  if (members === undefined) return { code: "unknown_group", group: event.group };
+  const stranger = membersOf(event).find((member) => !members.has(member));
+  return stranger === undefined ? undefined : { code: "unknown_member", member: stranger };
 }
 
 function versionObjection(

@@ -4,7 +4,7 @@ import { journalKindSchema } from "@receipts/formats/ledger-values.ts";
 import type { Appended, AppendProblem } from "../journal/append.ts";
 import type { Stamped } from "../journal/append-all.ts";
 import { appendStamped } from "../journal/append-all.ts";
-import { buildPostings, negated } from "../journal/build-postings.ts";
+import { buildPostings, type FactEvent, negated } from "../journal/build-postings.ts";
 import type { JournalDraft, StoredJournal } from "../journal/draft.ts";
 import {
   exchangeKey,
@@ -34,7 +34,7 @@ type Plan = {
     readonly key: string;
     readonly kind: JournalKind;
     readonly date: string;
-    readonly event: Parameters<typeof buildPostings>[0];
+    readonly event: FactEvent;
   };
 };
 
@@ -67,13 +67,22 @@ export function journalsFor(
     drafts.push(reversal.value);
   }
   if (make !== undefined) {
-    const lines = buildPostings(make.event);
+    const lines = postingsOf(make.event);
     if (!lines.ok) return lines;
     const { key, kind, date } = make;
     const { group, id } = event;
     drafts.push({ group, kind, key, event: id, date, reverses: null, lines: lines.value });
   }
   return madeOf(drafts, stored, stamps);
+}
+
+const built = new WeakMap<FactEvent, ReturnType<typeof buildPostings>>();
+
+/** Returns an event's postings, built once for both its recording and its delivery. */
+export function postingsOf(event: FactEvent): ReturnType<typeof buildPostings> {
+  const lines = built.get(event) ?? buildPostings(event);
+  built.set(event, lines);
+  return lines;
 }
 
 /** Appends the journals of one event, in the caller's transaction, which holds the group's lock. */

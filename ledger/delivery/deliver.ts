@@ -38,6 +38,8 @@ export type Handing = {
   readonly stampsFor: (event: Event) => Stamps;
   /** Milliseconds for which an event is tried again while what it corrects may come; 0: it is parked at once. */
   readonly patience: number;
+  /** Called once the journals are sent, so that the caller can compute while the server appends them. */
+  readonly meanwhile?: () => void;
 };
 
 /** Delivers one event: appends its journals, or parks it if the ledger cannot take it. */
@@ -122,7 +124,7 @@ export async function lockGroups(session: Session, groups: readonly string[]): P
 export async function deliverIn(
   session: Session,
   events: readonly Event[],
-  { stampsFor, patience }: Handing,
+  { stampsFor, patience, meanwhile }: Handing,
 ): Promise<Outcome<readonly (Delivery | Waiting)[], AppendProblem>> {
   const holding = await readHolding(session, events);
   const journals = new Map(await journalsWithKeys(session, events.flatMap(keysFor)));
@@ -156,7 +158,10 @@ export async function deliverIn(
   const narrow =
     fresh.length > 1 && events.length > 1 ? await overflowRisk(session, fresh) : undefined;
   if (narrow !== undefined) return refused(narrow);
-  const appended = await appendStamped(session, fresh);
+  const [appended] = await Promise.all([
+    appendStamped(session, fresh),
+    Promise.resolve().then(meanwhile),
+  ]);
   if (!appended.ok) return appended;
   await acknowledge(session, taken);
   await writeHolding(session, holding);

@@ -119,6 +119,20 @@ export function manyConformance({ fresh }: Ledgers): void {
       );
     });
 
+    test("a file may name members that only an earlier file declared, across several batches", async () => {
+      const ledger = await fresh();
+      await apply(ledger, story(), { live });
+      const file = story(
+        ...Array.from({ length: 251 }, (_, at) =>
+          expense({ event: id(`e${at}`), expense: id(`${at}`), minor: 900n }),
+        ),
+      );
+      const groups = file.groups.map((group) => ({ ...group, members: group.members.slice(0, 1) }));
+      expect(await apply(ledger, { ...file, groups }, { live })).toMatchObject({
+        value: file.events.map((event) => ({ event, tag: "applied" })),
+      });
+    });
+
     test("law: so does handing over, with patience", async () => {
       // Streams share nothing, so they can share the ledgers.
       const [many, single] = [await fresh(), await fresh()];

@@ -1,5 +1,6 @@
 import type { Outcome } from "../outcome.ts";
 import { done, refused } from "../outcome.ts";
+import { autocommit } from "../store/autocommit.ts";
 import type { Database, Row } from "../store/database.ts";
 import { countOf, textOf } from "../store/row.ts";
 
@@ -61,20 +62,16 @@ export async function relayBatch(
   { consumer, size }: { readonly consumer: string; readonly size: number },
   handle: (rows: readonly OutboxRow[]) => Promise<void>,
 ): Promise<number> {
-  const rows = await database.transaction("snapshot", (session) =>
-    session.query(batchQuery, [consumer, size]),
-  );
+  const rows = await autocommit(database).query(batchQuery, [consumer, size]);
   const last = rows.at(-1);
   if (last === undefined) return 0;
   await handle(rows.map(outboxRowOf));
-  await database.transaction("append", (session) =>
-    session.query(advance, [
-      consumer,
-      countOf(last, "epoch"),
-      textOf(last, "xid"),
-      textOf(last, "event"),
-    ]),
-  );
+  await autocommit(database).query(advance, [
+    consumer,
+    countOf(last, "epoch"),
+    textOf(last, "xid"),
+    textOf(last, "event"),
+  ]);
   return rows.length;
 }
 

@@ -2,17 +2,18 @@ import type { Event } from "@receipts/formats/events.ts";
 import { eventSchema } from "@receipts/formats/events.ts";
 import { jsonDifferences } from "@receipts/formats/json-difference.ts";
 import * as z from "zod";
-import { buildPostings, isFact } from "../journal/build-postings.ts";
+import { isFact } from "../journal/build-postings.ts";
 import type { Outcome } from "../outcome.ts";
 import { done, refused } from "../outcome.ts";
 import type { Database, Session } from "../store/database.ts";
 import { textOf } from "../store/row.ts";
 import { batchesOf } from "./batches.ts";
-import { addFact, objection, priorEventId, readBusiness } from "./business.ts";
+import { addFact, type Business, objection, priorEventId, readBusiness } from "./business.ts";
+import { postingsOf } from "./consume.ts";
 import { lockGroups } from "./deliver.ts";
 import { groupOf } from "./event.ts";
 import type { RecordProblem } from "./problem.ts";
-import { writeFacts } from "./write-facts.ts";
+import { type EncodedRow, rowsOf, writeFacts } from "./write-facts.ts";
 
 /** `replayed`: this was recorded before and says the same. */
 export type Recorded = "recorded" | "replayed";
@@ -37,51 +38,59 @@ export async function recordAll(
   const recordings: Recording[] = [];
   for (const batch of batchesOf(events, groupOf)) {
     // A batch without any valid postings needs no transaction.
-    const unfit = batch.flatMap((event) => postingProblem(event) ?? []);
+    const prepared = batch.map(prepare);
+    const unfit = prepared.flatMap(({ rows }) => (rows.ok ? [] : rows));
     if (unfit.length === batch.length) {
       recordings.push(...unfit);
       continue;
     }
     const recorded = await database.transaction("append", async (session) => {
       await lockGroups(session, batch.map(groupOf));
-      return recordIn(session, batch);
+      return recordIn(session, prepared);
     });
     recordings.push(...recorded);
   }
   return recordings;
 }
 
+/** An event with the rows that would record it, or with the reason why it cannot become a journal. */
+export type Prepared = {
+  readonly event: Event;
+  readonly rows: Outcome<readonly EncodedRow[], RecordProblem>;
+};
+
+/** Does the part of recording that needs no database. */
+export function prepare(event: Event): Prepared {
+  const lines = isFact(event) ? postingsOf(event) : undefined;
+  return { event, rows: lines?.ok === false ? lines : done(rowsOf(event)) };
+}
+
 /** Records events in the caller's transaction, which holds the locks of their groups. */
 export async function recordIn(
   session: Session,
-  events: readonly Event[],
+  prepared: readonly Prepared[],
+  declared?: Business["groups"],
 ): Promise<readonly Recording[]> {
-  const business = await readBusiness(session, events);
+  const events = prepared.map(({ event }) => event);
+  const business = await readBusiness(session, events, declared);
   const told = await toldBefore(session, [
     ...events.map(({ id }) => id),
     ...events.flatMap((event) => priorEventId(business, event) ?? []),
   ]);
-  const fresh: Event[] = [];
-  const recordings = events.map((event): Recording => {
-    const unfit = postingProblem(event);
-    if (unfit !== undefined) return unfit;
+  const fresh: EncodedRow[] = [];
+  const recordings = prepared.map(({ event, rows }): Recording => {
+    if (!rows.ok) return rows;
     const prior = told.has(event.id) ? event.id : priorEventId(business, event);
     if (prior !== undefined) return sameFact(told.get(prior), event, prior);
     const problem = objection(business, event);
     if (problem !== undefined) return refused(problem);
     addFact(business, event);
     told.set(event.id, event);
-    fresh.push(event);
+    fresh.push(...rows.value);
     return done("recorded");
   });
   await writeFacts(session, fresh);
   return recordings;
-}
-
-function postingProblem(event: Event): Extract<Recording, { readonly ok: false }> | undefined {
-  if (!isFact(event)) return undefined;
-  const lines = buildPostings(event);
-  return lines.ok ? undefined : lines;
 }
 
 /** Reads the unparsed payloads of these outbox events. The caller adds new events to the map. */

@@ -1,6 +1,7 @@
 import type { Event } from "@receipts/formats/events.ts";
 import { eventSchema } from "@receipts/formats/events.ts";
 import type { Stamps } from "../journal/stamps.ts";
+import { autocommit } from "../store/autocommit.ts";
 import type { Database } from "../store/database.ts";
 import { textOf } from "../store/row.ts";
 import { deliverAll } from "./deliver.ts";
@@ -77,23 +78,19 @@ async function deliveredAmong(
   database: Database,
   rows: readonly OutboxRow[],
 ): Promise<ReadonlySet<string>> {
-  const found = await database.transaction("snapshot", (session) =>
-    session.query(
-      "select event_id::text as event from deliveries where event_id = any($1::uuid[])",
-      [rows.map(({ event }) => event)],
-    ),
+  const found = await autocommit(database).query(
+    "select event_id::text as event from deliveries where event_id = any($1::uuid[])",
+    [rows.map(({ event }) => event)],
   );
   return new Set(found.map((row) => textOf(row, "event")));
 }
 
 async function waiting(database: Database): Promise<readonly OutboxRow[]> {
-  const rows = await database.transaction("snapshot", (session) =>
-    session.query(`
+  const rows = await autocommit(database).query(`
       select
         event_id::text as event, group_id::text as "group", event_type as type,
         payload::text as payload
       from waiting_events
-      order by subject, place_in_subject(event_type, payload), event_id`),
-  );
+      order by subject, place_in_subject(event_type, payload), event_id`);
   return rows.map(outboxRowOf);
 }

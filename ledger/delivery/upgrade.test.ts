@@ -39,7 +39,7 @@ test("after pg_upgrade the relay goes on, although the cluster is another", asyn
   const { folder, options } = ownFolder();
   const bin = dirname(installation.postgres);
   const places = ["-b", bin, "-B", bin, "-d", join(old.folder, "data"), "-D", next.data];
-  const upgraded = spawnSync(upgrade, [...places, "-U", "postgres", "-s", folder], {
+  const upgraded = spawnSync(upgrade, [...places, "-U", "postgres", "-s", folder, "--no-sync"], {
     ...options,
     encoding: "utf8",
   });

@@ -5,6 +5,9 @@ import type { Session } from "../store/database.ts";
 
 type FactRow = { readonly table: Table; readonly row: object };
 
+/** A row as JSON text. */
+export type EncodedRow = { readonly table: Table; readonly json: string };
+
 /** The columns written to each table. Referenced tables come first. */
 const COLUMNS = {
   expenses: "expense_id, group_id",
@@ -25,8 +28,8 @@ const COLUMNS = {
 type Table = keyof typeof COLUMNS;
 
 /** Writes facts and their outbox events, with one statement per table. */
-export async function writeFacts(session: Session, events: readonly Event[]): Promise<void> {
-  const rows = Map.groupBy(events.flatMap(rowsOf), ({ table }) => table);
+export async function writeFacts(session: Session, encoded: readonly EncodedRow[]): Promise<void> {
+  const rows = Map.groupBy(encoded, ({ table }) => table);
   for (const [table, columns] of Object.entries(COLUMNS)) {
     const own = rows.get(table as Table);
     if (own === undefined) continue;
@@ -36,17 +39,21 @@ export async function writeFacts(session: Session, events: readonly Event[]): Pr
       `insert into ${table} (${[columns, ...epoch.slice(0, 1)].join(", ")})
        select ${[columns, ...epoch.slice(1)].join(", ")}
        from jsonb_populate_recordset(null::${table}, $1::jsonb)`,
-      [JSON.stringify(own.map(({ row }) => row))],
+      [`[${own.map(({ json }) => json).join()}]`],
     );
   }
 }
 
-function rowsOf(event: Event): readonly FactRow[] {
+/** Returns the rows that record an event. Throws if it does not fit the schema. */
+export function rowsOf(event: Event): readonly EncodedRow[] {
   // Encoding turns amounts into text.
   const payload = z.encode(eventSchema, event);
   const { id: event_id, group: group_id, type: event_type } = payload;
   const told: FactRow = { table: "outbox", row: { event_id, group_id, event_type, payload } };
-  return [...factsOf(payload), told];
+  return [...factsOf(payload), told].map(({ table, row }) => ({
+    table,
+    json: JSON.stringify(row),
+  }));
 }
 
 function factsOf(told: z.input<typeof eventSchema>): readonly FactRow[] {

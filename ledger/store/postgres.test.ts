@@ -9,6 +9,7 @@ import { answer } from "../testing/attempts.ts";
 import { inSchema } from "../testing/fresh-ledger.ts";
 import { storeConformance } from "../testing/store.conformance.ts";
 import { expense, id, story, testStamps } from "../testing/story.ts";
+import { autocommit } from "./autocommit.ts";
 import { concurrencyConformance } from "./concurrency.conformance.ts";
 import { migrate } from "./migrate.ts";
 import { openPostgres } from "./postgres.ts";
@@ -17,7 +18,7 @@ import { countOf, onlyRow } from "./row.ts";
 const servers = await Promise.all(
   (await installations()).map(async (installation) => ({
     name: installation.name,
-    server: await startServer(installation),
+    server: await startServer(installation, { settings: { deadlock_timeout: "100ms" } }),
   })),
 );
 afterAll(() => Promise.all(servers.map(({ server }) => server.stop())));
@@ -109,6 +110,31 @@ for (const { name, server } of servers) {
         await expect(failing).rejects.toThrow("division by zero");
         expect([await who("owner"), await who("append")]).toEqual([owner, application]);
       }
+    }
+    await ledger.close();
+  });
+
+  test(`a query without BEGIN on ${name} runs as the application, at read committed`, async () => {
+    const maker = new pg.Client(server.url());
+    await maker.connect();
+    await maker.query("create database strict");
+    await maker.query("alter database strict set default_transaction_isolation = serializable");
+    await maker.end();
+    const ledger = await openPostgres(server.url("postgres", "strict"));
+    expect((await migrate(ledger, migrationSources)).ok).toBe(true);
+    const { query } = autocommit(ledger);
+    const facts = `select current_user ~ '^ledger_app' as app, now() = statement_timestamp() as alone,
+      current_setting('transaction_isolation') as isolation`;
+    for (const disturb of [
+      () => ledger.transaction("owner", async () => undefined),
+      () => ledger.transaction("snapshot", async () => undefined),
+      () => autocommit(ledger).script("reset role"),
+    ]) {
+      await disturb();
+      const expected = { app: true, isolation: "read committed" };
+      expect(await query(facts)).toMatchObject([expected]);
+      await expect(query("delete from journals")).rejects.toThrow("permission denied");
+      expect(await query(facts)).toEqual([{ ...expected, alone: true }]);
     }
     await ledger.close();
   });

@@ -84,9 +84,12 @@ type PoolDetails = {
 export function onPool(pool: pg.Pool, { isDirect: direct, roleFor }: PoolDetails): Database {
   const applications: Applications = new WeakMap();
   return {
-    transaction: (mode, work) =>
+    transaction: (mode, work, hints) =>
       withClient(pool, async (client) => {
         const role = await roleFor(mode, async (sql) => (await client.query(sql)).rows);
+        const hasRole =
+          mode === "append" && role !== undefined && applications.get(client) === role;
+        if (hints?.isOneQuery && hasRole) return work(sessionOf(client, nameOf));
         const session = direct
           ? startDirect(client, applications, { mode, role })
           : await startAnywhere(client, { mode, role });
@@ -168,7 +171,9 @@ function startDirect(client: pg.PoolClient, applications: Applications, actor: A
 function startOfApplication(role: string, before: string | undefined): string {
   const begin = "begin isolation level read committed";
   if (before === role) return begin;
-  return `${begin}; ${PATIENCE.replace("set local", "set")}; set role ${role}`;
+  // For queries without BEGIN: after waiting for a lock, an append has to see what its holder wrote.
+  const isolation = "set default_transaction_isolation = 'read committed'";
+  return `${begin}; ${isolation}; ${PATIENCE.replace("set local", "set")}; set role ${role}`;
 }
 
 /** The number of schema changes seen: so far for a pool, and at first use for a connection. */

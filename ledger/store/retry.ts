@@ -10,10 +10,10 @@ const RUNS_MAX = 10;
  */
 export function retrying(database: Database): Database {
   return {
-    transaction: async (mode, work) => {
+    transaction: async (mode, work, hints) => {
       for (let run = 1; ; run += 1) {
         try {
-          return await database.transaction(mode, work);
+          return await database.transaction(mode, work, hints);
         } catch (error) {
           if (run === RUNS_MAX || !isTransient(error)) throw error;
         }
