@@ -204,11 +204,24 @@ create role reader login`,
     ),
   );
 
+  const templates = new Set<string>();
+
+  /** Returns a database that is migrated this far. Copying it is quicker than migrating. */
+  async function templateAt(migration: string): Promise<string> {
+    const name = `at_${migration.replaceAll(/\W/g, "_")}`;
+    if (!templates.has(name)) {
+      await sql(server, "postgres", `create database ${name} owner owner`);
+      await makeLedger(server, name, migration);
+      templates.add(name);
+    }
+    return name;
+  }
+
   async function arrange({ ledger, script }: Partial<State>): Promise<string> {
     made += 1;
     const name = `state_${made}`;
-    await sql(server, "postgres", `create database ${name} owner owner`);
-    if (ledger !== undefined) await makeLedger(server, name, ledger);
+    const template = ledger === undefined ? "template1" : await templateAt(ledger);
+    await sql(server, "postgres", `create database ${name} owner owner template ${template}`);
     if (script !== undefined) await sql(server, name, script.replaceAll("DATABASE", name));
     return name;
   }

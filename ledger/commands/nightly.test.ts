@@ -55,7 +55,7 @@ function night() {
 test("the nightly line mails what was found or why nothing was, and is silent when all is clean", async () => {
   // To cron this character ends the line.
   expect(line).not.toContain("%");
-  program("evenly", `exec "${process.execPath}" "${resolve("ledger/main.ts")}" "$@"`);
+  program("evenly", `exec "${process.execPath}" "${resolve("ledger/evenly.mjs")}" "$@"`);
   program("mail", '{ echo "$@"; cat; } > "$(dirname "$0")/sent"');
 
   await sql("postgres", "create database ledger");

@@ -6,17 +6,16 @@ import { fileURLToPath } from "node:url";
 import { encodeEvents } from "@receipts/formats/events.ts";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { installations, startServer } from "../../scripts/servers/postgres.ts";
-import { migrationSources } from "../migrations/sources.ts";
 import type { Database } from "../store/database.ts";
-import { migrate } from "../store/migrate.ts";
 import { openPglite } from "../store/pglite.ts";
 import { openPostgres } from "../store/postgres.ts";
 import { evenlyWith } from "../testing/evenly.ts";
-import { inSchema } from "../testing/fresh-ledger.ts";
+import { ledgersOn } from "../testing/fresh-ledger.ts";
+import { reusedLedgers } from "../testing/reused-ledgers.conformance.ts";
 import { deletion, expense, id, story, testStamps, writeOff } from "../testing/story.ts";
 import type { LedgerNeeds } from "./world.ts";
 
-const main = join(dirname(fileURLToPath(import.meta.url)), "../main.ts");
+const main = join(dirname(fileURLToPath(import.meta.url)), "../evenly.mjs");
 
 let engine: Database;
 beforeAll(async () => {
@@ -61,21 +60,15 @@ const files: Record<string, string> = {
   "typo.sql": "update balance set amount_minor = 0",
 };
 
-let schemas = 0;
+const ledgers = reusedLedgers(ledgersOn(() => engine, "command"));
 
 /** Runs a command against files in memory; answers with all that it did to the world. */
 async function evenly(...words: readonly string[]) {
   let opened = 0;
   const needs: LedgerNeeds = {
-    open: async (_place, use) => {
+    open: () => {
       opened += 1;
-      schemas += 1;
-      const schema = `command_${schemas}`;
-      await engine.transaction("owner", (session) => session.script(`create schema ${schema}`));
-      const database = inSchema(engine, schema);
-      // What a command does not make has to be there.
-      if (use !== "make") await migrate(database, migrationSources);
-      return database;
+      return ledgers.fresh();
     },
     pause: async () => false,
     stamps: testStamps("commands"),
@@ -315,7 +308,13 @@ describe("the program as it is started", () => {
     const server = await startServer(installation);
     try {
       writeFileSync(join(folder, "events.json"), files["events.json"] ?? "");
-      const memory = start("apply", "events.json", "--book", "one.json");
+      const handed = [{ name: "events.json", text: files["events.json"] ?? "" }];
+      const memory = await evenlyWith({ files: handed }, [
+        "apply",
+        "events.json",
+        "--book",
+        "one.json",
+      ]);
       expect(memory.status).toBe(0);
       const served = start(
         "apply",
@@ -326,9 +325,7 @@ describe("the program as it is started", () => {
         "two.json",
       );
       expect(served.stderr).toBe("");
-      expect(readFileSync(join(folder, "two.json"), "utf8")).toBe(
-        readFileSync(join(folder, "one.json"), "utf8"),
-      );
+      expect(readFileSync(join(folder, "two.json"), "utf8")).toBe(memory.written.get("one.json"));
       const verified = start("verify-ledger", "--database", server.url());
       expect(verified.stdout).toBe("scanned 6 journals, 22 postings and 3 balances\nclean\n");
 

@@ -4,6 +4,7 @@ import type { Database } from "../store/database.ts";
 import { openPglite } from "../store/pglite.ts";
 import { evenlyWith } from "../testing/evenly.ts";
 import { ledgersOn } from "../testing/fresh-ledger.ts";
+import { reusedLedgers } from "../testing/reused-ledgers.conformance.ts";
 import { splitwiseExports } from "../testing/splitwise-exports.ts";
 
 let engine: Database;
@@ -11,7 +12,7 @@ beforeAll(async () => {
   engine = await openPglite();
 });
 afterAll(() => engine.close());
-const ledgers = ledgersOn(() => engine, "imported");
+const ledgers = reusedLedgers(ledgersOn(() => engine, "imported"));
 
 /** Runs commands on one ledger, whatever place they name. */
 async function onOneLedger() {

@@ -18,6 +18,7 @@ const options: ts.CompilerOptions = {
   noUncheckedIndexedAccess: true,
   allowImportingTsExtensions: true,
   noEmit: true,
+  lib: ["lib.es2024.d.ts"],
   types: [],
 };
 

@@ -17,6 +17,7 @@ import { databaseConformance } from "../store/database.conformance.ts";
 import type { Database } from "../store/database.ts";
 import { migrateConformance } from "../store/migrate.conformance.ts";
 import { ledgersOn } from "./fresh-ledger.ts";
+import { reusedLedgers } from "./reused-ledgers.conformance.ts";
 
 /** Everything that a ledger promises, on one store. The engine is started once for all of it. */
 export function storeConformance(name: string, open: () => Promise<Database>): void {
@@ -30,7 +31,7 @@ export function storeConformance(name: string, open: () => Promise<Database>): v
       if (engine === undefined) throw new Error("the engine is not started yet");
       return engine;
     };
-    const ledgers = ledgersOn(opened);
+    const ledgers = reusedLedgers(ledgersOn(opened));
     databaseConformance(opened);
     migrateConformance(ledgers);
     guardsConformance(ledgers);

@@ -104,7 +104,7 @@ test.each([
   ["-20 EUR", "got back 20.00 EUR"],
   ["120,50 EUR", '"120,50" is not an amount'],
   ["1,200 KWD", '"1,200" is not an amount'],
-  ["120.50", "no amount with its currency"],
+  ["120.50", "not an amount with its currency"],
   ["0 EUR", "the amount is 0"],
   ["12.5 JPY", "JPY has 0 decimals"],
   ["12 XYZ", "XYZ is not an ISO 4217 currency"],

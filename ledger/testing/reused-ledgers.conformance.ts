@@ -1,0 +1,107 @@
+import { afterEach, beforeEach } from "vitest";
+import type { Database } from "../store/database.ts";
+import { onlyRow, textOf } from "../store/row.ts";
+import type { Ledgers } from "./fresh-ledger.ts";
+
+/**
+ * Hands out the ledgers of finished tests again, reset: creating the tables costs more than most tests do.
+ * A ledger is not reused if its test failed or may have changed its schema, or if `beforeAll` made it.
+ * Registers hooks in the current suite.
+ */
+export function reusedLedgers({ engine, fresh }: Ledgers): Ledgers {
+  const spare: Database[] = [];
+  let lent: Set<Database> | undefined;
+  let pristine: Promise<string> | undefined;
+  beforeEach(() => {
+    lent = new Set();
+  });
+  afterEach(({ task }) => {
+    if (task.result?.state === "pass") spare.push(...(lent ?? []));
+    lent = undefined;
+  });
+  const take = async () => {
+    const ledger = spare.pop();
+    if (ledger === undefined) return fresh();
+    pristine ??= fresh().then(schemaOf);
+    const script = resetTo(await pristine);
+    await ledger.transaction("owner", (session) => session.script(script));
+    return ledger;
+  };
+  return {
+    engine,
+    fresh: async (migrations) => {
+      if (migrations !== undefined) return fresh(migrations);
+      const ledger = await take();
+      lent?.add(ledger);
+      return watched(ledger, () => lent?.delete(ledger));
+    },
+  };
+}
+
+async function schemaOf(ledger: Database): Promise<string> {
+  const rows = await ledger.transaction("owner", (session) =>
+    session.query("select current_schema()::text as name"),
+  );
+  return textOf(onlyRow(rows), "name");
+}
+
+/** Matches SQL whose effect `resetTo` may not undo. */
+const lasting =
+  /\b(alter(?! table \w+ (dis|en)able (always )?trigger \w+_)|create(?! temporary)|(?<!on commit )drop|grant|revoke|analyze)\s/i;
+
+function watched(ledger: Database, onLastingChange: () => void): Database {
+  const seen = (sql: string) => {
+    if (lasting.test(sql)) onLastingChange();
+    return sql;
+  };
+  return {
+    close: ledger.close,
+    transaction: (mode, work) =>
+      ledger.transaction(mode, (session) =>
+        work({
+          query: (sql, parameters) => session.query(seen(sql), parameters),
+          script: (sql) => session.script(seen(sql)),
+        }),
+      ),
+  };
+}
+
+/** Returns SQL that gives the current schema the rows and trigger states of an unused one. */
+function resetTo(pristine: string): string {
+  return `
+    set local session_replication_role = replica;
+    do $$
+    declare
+      it record;
+      is_used boolean;
+    begin
+      for it in
+        select c.relname, t.tgname
+        from pg_class as c
+        left join pg_trigger as t on t.tgrelid = c.oid and t.tgname = c.relname || '_append_only'
+        where c.relnamespace = (select current_schema()::regnamespace) and c.relkind = 'r'
+          and pg_relation_size(c.oid) > 0
+      loop
+        execute format(
+          'select array(select r::text from %1$I as r) <> array(select r::text from ${pristine}.%1$I as r)',
+          it.relname
+        ) into is_used;
+        continue when not is_used;
+        if it.tgname is not null then
+          execute format('alter table %I disable trigger %I', it.relname, it.tgname);
+        end if;
+        execute format('delete from %1$I; insert into %1$I table ${pristine}.%1$I', it.relname);
+      end loop;
+      for it in
+        select c.relname, t.tgname, case t.tgenabled when 'A' then 'always' end as mode
+        from pg_class as c
+        join pg_trigger as t on t.tgrelid = c.oid and not t.tgisinternal
+        where c.relnamespace = '${pristine}'::regnamespace and t.tgenabled <> (
+          select tgenabled from pg_trigger where tgrelid = to_regclass(c.relname::text) and tgname = t.tgname
+        )
+      loop
+        execute format('alter table %I enable %s trigger %I', it.relname, it.mode, it.tgname);
+      end loop;
+    end
+    $$`;
+}
