@@ -39,7 +39,15 @@ const measuredSchema = z.strictObject({
 /** Why a figure is missing. */
 export const absenceSchema = z.strictObject({
   status: z.literal("unavailable"),
-  why: z.enum(["no-server", "no-pgbench", "no-browser", "no-spin", "quick", "failed"]),
+  why: z.enum([
+    "no-server",
+    "no-pgbench",
+    "no-pgledger",
+    "no-browser",
+    "no-spin",
+    "quick",
+    "failed",
+  ]),
   /** The error message of a failed measurement. */
   detail: z.string().nullable(),
 });

@@ -1,11 +1,10 @@
 import { append } from "../../ledger/journal/append.ts";
 import { appendAll } from "../../ledger/journal/append-all.ts";
-import type { Session } from "../../ledger/store/database.ts";
-import { textOf } from "../../ledger/store/row.ts";
-import { type FigurePlan, type Found, type Part, paired } from "../harness/part.ts";
+import { autocommit } from "../../ledger/store/autocommit.ts";
+import type { FigurePlan, Found, Part, Sample } from "../harness/part.ts";
 import { clockTime } from "../harness/timing.ts";
-import { below, drafted, must, openings, stamps } from "./drafts.ts";
-import { peersSql } from "./peers.ts";
+import { drafted, must, openings, stamps } from "./drafts.ts";
+import { openPgledger } from "./peers.ts";
 import { type BenchServer, onServer } from "./server.ts";
 
 const clientCounts = [1, 8, 16] as const;
@@ -16,8 +15,8 @@ const turnSeconds = 1.5;
 const common = { unit: "per second", better: "more" } as const;
 
 /**
- * Our append and a transfer between locked accounts, one function call and one durable commit each through
- * the same client, in rounds that take turns; then batches of 100 at one client.
+ * Measures our append beside pgledger's transfer, one function call and one durable commit each, and batches
+ * beside single appends. The environment variable PGLEDGER names a checkout of pgledger.
  */
 export const appendingPart: Part = {
   name: "appending",
@@ -29,10 +28,10 @@ export const appendingPart: Part = {
         title: titleOf(clients),
         ...common,
         reference: {
-          en: "a transfer between locked accounts, as pgledger makes it",
-          ja: "ロックした口座間の振替（pgledger の方式）",
+          en: "one call of pgledger's transfer function, among 50 accounts",
+          ja: "pgledger の振替関数の呼び出し 1 回（50 口座）",
         },
-        target: { of: "ratio", limit: 1.5 },
+        target: { of: "ratio", limit: 1.3 },
       }),
     ),
     {
@@ -56,87 +55,62 @@ function titleOf(clients: number): FigurePlan["title"] {
   };
 }
 
-type Lane = { readonly work: (session: Session) => Promise<unknown>; readonly each: number };
+/** One call, and how many journals or transfers it makes. */
+type Lane = { readonly work: () => Promise<unknown>; readonly each: number };
 
-type LaneName = "transfer" | "append" | "batch";
-type Lanes = Readonly<Record<LaneName, Lane>>;
-
-const lanesOver = (accounts: readonly string[]): Lanes => ({
-  transfer: {
-    work: (session) => {
-      const from = below(accounts.length);
-      const to = (from + 1 + below(accounts.length - 1)) % accounts.length;
-      return session.query("select id from transfer($1, $2, 5)", [
-        accounts[from] ?? null,
-        accounts[to] ?? null,
-      ]);
-    },
-    each: 1,
-  },
-  append: { work: (session) => must(append(session, drafted(), stamps)), each: 1 },
-  batch: {
-    work: (session) => must(appendAll(session, Array.from({ length: batchSize }, drafted), stamps)),
+async function measureAppending({ ledger, url }: BenchServer, rounds: number): Promise<Found> {
+  const session = autocommit(ledger);
+  const single = { work: () => must(append(session, drafted(), stamps)), each: 1 };
+  const batch = {
+    work: () => must(appendAll(session, Array.from({ length: batchSize }, drafted), stamps)),
     each: batchSize,
-  },
-});
-
-async function measureAppending(server: BenchServer, rounds: number): Promise<Found> {
-  await server.ledger.transaction("owner", (session) => session.script(peersSql));
-  // Accounts of the peers are there before anything is measured, and so are our balances.
-  await server.ledger.transaction("append", (session) =>
-    must(appendAll(session, openings(), stamps)),
-  );
-  const lanes = lanesOver(await accountsOf(server));
-  for (const lane of Object.values(lanes)) await rateOf(server, lane, 8);
-  await server.ledger.transaction("owner", (session) => session.script("analyze"));
-  const figures: Record<string, Found["figures"][string]> = {};
-  for (const clients of clientCounts) {
-    const rates = await ratesWith(server, lanes, { clients, rounds });
-    figures[`ledger/append-transfer-${clients}`] = paired(rates.append, rates.transfer);
-    if (clients === 1) figures["ledger/append-batch"] = paired(rates.batch, rates.append);
-  }
-  return { figures };
-}
-
-async function accountsOf({ ledger }: BenchServer): Promise<readonly string[]> {
-  const rows = await ledger.transaction("append", (session) =>
-    session.query("select id from accounts order by id"),
-  );
-  return rows.map((row) => textOf(row, "id"));
-}
-
-/** Rounds in which the lanes take turns; batches are for one client alone. */
-async function ratesWith(
-  server: BenchServer,
-  lanes: Lanes,
-  { clients, rounds }: { readonly clients: number; readonly rounds: number },
-): Promise<Readonly<Record<LaneName, readonly number[]>>> {
-  const rates: Record<LaneName, number[]> = {
-    transfer: [],
-    append: [],
-    batch: [],
   };
-  for (let round = 0; round < rounds; round += 1) {
-    for (const name of ["transfer", "append", "batch"] as const) {
-      if (name === "batch" && clients > 1) continue;
-      rates[name].push(await rateOf(server, lanes[name], clients));
+  // Our balances exist before anything is measured, as pgledger's accounts do.
+  await must(appendAll(session, openings(), stamps));
+  const checkout = process.env["PGLEDGER"];
+  const pgledger = checkout ? await openPgledger(checkout, url) : undefined;
+  const transfer = pgledger && { work: pgledger.transfer, each: 1 };
+  try {
+    for (const lane of [transfer, single, batch]) if (lane !== undefined) await rateOf(lane, 8);
+    await ledger.transaction("owner", (owner) => owner.script("analyze"));
+    const figures: Record<string, Found["figures"][string]> = {};
+    for (const clients of clientCounts) {
+      figures[`ledger/append-transfer-${clients}`] =
+        transfer === undefined
+          ? { why: "no-pgledger", detail: null }
+          : await compare(single, transfer, { clients, rounds });
     }
+    figures["ledger/append-batch"] = await compare(batch, single, { clients: 1, rounds });
+    return { figures };
+  } finally {
+    await pgledger?.close();
   }
-  return rates;
 }
 
-/** Journals or transactions a second. */
-async function rateOf(
-  { ledger }: BenchServer,
-  { work, each }: Lane,
-  clients: number,
-): Promise<number> {
+/** Runs two lanes in turns, after one unmeasured round that opens their connections. */
+async function compare(
+  ours: Lane,
+  reference: Lane,
+  { clients, rounds }: { readonly clients: number; readonly rounds: number },
+): Promise<readonly Sample[]> {
+  const samples: Sample[] = [];
+  for (let round = 0; round <= rounds; round += 1) {
+    samples.push({
+      reference: await rateOf(reference, clients),
+      value: await rateOf(ours, clients),
+    });
+  }
+  return samples.slice(1);
+}
+
+/** Returns journals or transfers a second. */
+async function rateOf({ work, each }: Lane, clients: number): Promise<number> {
   let done = 0;
   const ms = await clockTime(async () => {
     const end = performance.now() + turnSeconds * 1000;
     const client = async () => {
       while (performance.now() < end) {
-        await ledger.transaction("append", work);
+        await work();
         done += each;
       }
     };

@@ -9,7 +9,7 @@ const bits = seededBits("bench");
 export const stamps = stampsFrom(Date.now, bits);
 export const newId = uuidv7Maker(Date.now, bits);
 
-/** A number from 0, below `count`. */
+/** Returns a random whole number below `count`. */
 export function below(count: number): number {
   return Number(bits(32)) % count;
 }
@@ -22,12 +22,12 @@ function newGroup(): Group {
   return { group: newId(), members: [newId(), newId(), newId()] };
 }
 
-/** One of three paid for all three: what a shared expense is. */
+/** Returns a journal in a random group: one member paid for all three. */
 export function drafted(): JournalDraft {
   return draftOf(groups[below(groups.length)] ?? newGroup());
 }
 
-/** The groups as a file declares them. */
+/** Returns the groups as a file declares them. */
 export function groupNames(): EventGroup[] {
   return groups.map(({ group, members }, at) => ({
     id: group,
@@ -36,7 +36,7 @@ export function groupNames(): EventGroup[] {
   }));
 }
 
-/** A first journal for every group, after which each has its balances. */
+/** Returns a first journal for every group, after which each has its balances. */
 export function openings(): readonly JournalDraft[] {
   return groups.map(draftOf);
 }

@@ -26,7 +26,7 @@ const common = {
   target: { of: "ratio", limit: 0.5 },
 } as const;
 
-/** The commands as somebody types them, from their start to their end, on events that nobody has seen. */
+/** Measures whole commands, from process start to exit, on new events. */
 export const handingPart: Part = {
   name: "handing",
   slow: true,
@@ -85,9 +85,9 @@ async function appendingRate({ ledger }: BenchServer): Promise<number> {
   return (eventCount / ms) * 1000;
 }
 
-/** Events a second of a command of its own process. */
+/** Starts a command as a process, and returns its events a second. */
 async function rateOf({ url }: BenchServer, ...words: readonly string[]): Promise<number> {
-  const program = path.join(import.meta.dirname, "../../ledger/main.ts");
+  const program = path.join(import.meta.dirname, "../../ledger/evenly.mjs");
   const ms = await clockTime(async () => {
     const command = spawn(process.execPath, [program, ...words, "--database", url], {
       stdio: ["ignore", "ignore", "inherit"],
@@ -98,7 +98,7 @@ async function rateOf({ url }: BenchServer, ...words: readonly string[]): Promis
   return (eventCount / ms) * 1000;
 }
 
-/** One of three paid for all three, as in the journals beside it. */
+/** Returns expenses that one member paid for three, like the reference's journals. */
 function suppers(): Events {
   const groups = groupNames();
   const at = new Date().toISOString();

@@ -4,5 +4,5 @@ import { auditingPart } from "./auditing.ts";
 import { handingPart } from "./handing.ts";
 import { relayingPart } from "./relaying.ts";
 
-/** What the ledger costs on a server with durable commits. Each part has a server of its own. */
+/** What the ledger costs on a server with durable commits. Each part starts a new server. */
 export const parts: readonly Part[] = [appendingPart, handingPart, relayingPart, auditingPart];

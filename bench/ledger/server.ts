@@ -8,8 +8,8 @@ import { type Found, Missing } from "../harness/part.ts";
 export type BenchServer = { readonly ledger: Database; readonly url: string };
 
 /**
- * Measures on a server of its own, with commits that reach the disk and an empty ledger on it. Throws
- * `Missing` where there is none.
+ * Measures on a new server, with commits that reach the disk and an empty ledger on it. Throws
+ * `Missing` without PostgreSQL.
  */
 export async function onServer(
   measure: (server: BenchServer) => Promise<Found>,

@@ -55,6 +55,7 @@ const en = {
   missed: "not met",
   unavailable: "not measured",
   reasons: {
+    "no-pgledger": "PGLEDGER did not name a checkout of pgledger",
     "no-server": "the machine had no PostgreSQL",
     "no-pgbench": "the machine had no pgbench",
     "no-browser": "the machine had no browser",
@@ -144,6 +145,7 @@ const ja: BenchmarkWords = {
   missed: "未達",
   unavailable: "計測なし",
   reasons: {
+    "no-pgledger": "PGLEDGER に pgledger のチェックアウトが指定されていなかった",
     "no-server": "マシンに PostgreSQL がなかった",
     "no-pgbench": "マシンに pgbench がなかった",
     "no-browser": "マシンにブラウザーがなかった",
