@@ -11,7 +11,7 @@ import { openPglite } from "../store/pglite.ts";
 import { openPostgres } from "../store/postgres.ts";
 import { evenlyWith } from "../testing/evenly.ts";
 import { ledgersOn } from "../testing/fresh-ledger.ts";
-import { reusedLedgers } from "../testing/reused-ledgers.conformance.ts";
+import { reusedLedgers } from "../testing/reused-ledgers.testing.ts";
 import { deletion, expense, id, story, testStamps, writeOff } from "../testing/story.ts";
 import type { LedgerNeeds } from "./world.ts";
 

@@ -4,7 +4,7 @@ import type { Database } from "../store/database.ts";
 import { openPglite } from "../store/pglite.ts";
 import { evenlyWith } from "../testing/evenly.ts";
 import { ledgersOn } from "../testing/fresh-ledger.ts";
-import { reusedLedgers } from "../testing/reused-ledgers.conformance.ts";
+import { reusedLedgers } from "../testing/reused-ledgers.testing.ts";
 import { splitwiseExports } from "../testing/splitwise-exports.ts";
 
 let engine: Database;

@@ -17,7 +17,7 @@ import { databaseConformance } from "../store/database.conformance.ts";
 import type { Database } from "../store/database.ts";
 import { migrateConformance } from "../store/migrate.conformance.ts";
 import { ledgersOn } from "./fresh-ledger.ts";
-import { reusedLedgers } from "./reused-ledgers.conformance.ts";
+import { reusedLedgers } from "./reused-ledgers.testing.ts";
 
 /** Everything that a ledger promises, on one store. The engine is started once for all of it. */
 export function storeConformance(name: string, open: () => Promise<Database>): void {
