@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { assertLaw } from "../law.testing.ts";
-import { countPaths, forwardOrder, total } from "./count-paths.ts";
+import { countPaths, endingPaths, forwardOrder, total } from "./count-paths.ts";
 import { fewestPreemptions } from "./fewest-preemptions.ts";
 import { allEnded, blocked, cellsIn, explore, type Threads } from "./interleavings.ts";
 
@@ -172,6 +172,24 @@ test("law: the graph has the states, the counts and the clearest way of all inte
         expect([isBad(end.cells), end.preemptions]).toEqual([true, path.preemptions]);
     }),
     { numRuns: 900, reached: () => expect(met).toBeGreaterThan(20) },
+  );
+});
+
+// Paths to the first bad state are mostly too short for threads to meet on them.
+test("law: the schedule to each last node reaches its cells with the reported preemptions", () => {
+  assertLaw(
+    fc.property(model, (random) => {
+      const threads = threadsOf(random);
+      const graph = explore(threads, Number.MAX_SAFE_INTEGER);
+      for (const { node } of endingPaths(graph, forwardOrder(graph), () => true)) {
+        const path = fewestPreemptions(graph, (each) => each === node, threads.positions);
+        expect(followed(threads, path?.threads ?? [])).toEqual({
+          cells: cellsIn(graph, node),
+          preemptions: path?.preemptions,
+        });
+      }
+    }),
+    { numRuns: 900 },
   );
 });
 
