@@ -79,7 +79,7 @@ const en = {
     interleaving:
       "Models are compared with SPIN on the same model in Promela, races with running each order.",
     ledger:
-      "Each way is one function call to a PostgreSQL server whose commits reach the disk. The transfer between locked accounts does what pgledger does.",
+      "Each way is one function call to a PostgreSQL server whose commits reach the disk. Our journals go to 2,000 groups, pgledger's transfers to 50 accounts.",
     manifest:
       "Each run starts in an empty folder, and the program compares every byte that it writes.",
     site: "Built from nothing in a fresh clone. Sizes are compressed, as a host sends them.",
@@ -169,7 +169,7 @@ const ja: BenchmarkWords = {
     interleaving:
       "モデルは Promela で書いた同じモデルの SPIN と、レースはすべての順序の実行と比べます。",
     ledger:
-      "コミットがディスクに書き込まれるPostgreSQLサーバーで計測しました。どの方法も、関数を1回呼び出します。ロックした口座間の振替は、pgledgerと同じ手順です。",
+      "コミットがディスクに書き込まれるPostgreSQLサーバーで計測しました。どの方法も、関数を1回呼び出します。仕訳は2,000グループに、pgledgerの振替は50口座に分散します。",
     manifest: "空のフォルダーで実行し、出力をバイト単位で比べます。",
     site: "新しくクローンしたリポジトリでビルドしました。サイズは、サーバーが送信するときと同じ圧縮後の値です。",
   },
