@@ -1,11 +1,5 @@
 import { add, type Int, multiply } from "../../bosatsu/evaluate/int.ts";
-import {
-  countThings,
-  largestSubset,
-  type SubsetTable,
-  tabulate,
-  thingsOf,
-} from "../../orders/subset-table.ts";
+import { countThings, largestSubset, tabulate, thingsOf } from "../../orders/subset-table.ts";
 import { ascending } from "./ascending.ts";
 import { type Contest, contestOf, groupsOf, isContested, type Searching } from "./contest.ts";
 import { fits, hold, noReservations, type Reservations } from "./escrow.ts";
@@ -28,7 +22,7 @@ export const tabledMax = 16;
 
 /**
  * Finds a largest set whose bounds hold in every order and whose components each have a safe order. Each
- * group of conflicting operations is solved separately. A small group uses a table over its subsets. A
+ * group of conflicting operations is solved separately. A small group searches all of its subsets. A
  * group that competes for one key takes the smallest amounts first, which is optimal. Any other group also
  * takes the smallest first, but gets only an upper bound.
  */
@@ -58,8 +52,8 @@ function settleGroup(contest: Contest, group: readonly number[]): Maximum {
   if (group.length === 1 && want(0)) return { chosen: group, atMost: 1, proof: "table" };
   const isSingleKey = want(1);
   if (group.length <= tabledMax) {
-    const table = isSingleKey ? singleKeyTable(contest, group) : undefined;
-    return largestIn(group, table ?? tableOf(contest, group));
+    const chosen = isSingleKey ? singleKeyLargest(contest, group) : largestByTable(contest, group);
+    return { chosen, atMost: chosen.length, proof: "table" };
   }
   if (isSingleKey) {
     const chosen = singleKeySmallest(contest, group);
@@ -94,41 +88,33 @@ function singleKeySmallest(contest: Contest, group: readonly number[]): readonly
   return chosen;
 }
 
-function largestIn(group: readonly number[], table: SubsetTable): Maximum {
-  const best = largestSubset(2 ** group.length - 1, table) ?? 0;
-  const chosen = thingsOf(best).flatMap((thing) => group[thing] ?? []);
-  return { chosen, atMost: chosen.length, proof: "table" };
+/**
+ * Returns what `largestByTable` would, for a group that competes for one key. It walks the subsets, earliest
+ * members first, and skips branches that overflow or cannot beat the best so far.
+ */
+function singleKeyLargest(contest: Contest, group: readonly number[]): readonly number[] {
+  const { sizes, left } = singleKeyDemand(contest, group);
+  let best = { subset: 0, count: 0 };
+  const extend = (subset: number, count: number, held: Int, from: number): void => {
+    if (held > left) return;
+    if (count > best.count) best = { subset, count };
+    for (let next = from; count + sizes.length - next > best.count; next += 1) {
+      extend(subset | (1 << next), count + 1, add(held, sizes[next] ?? 0), next + 1);
+    }
+  };
+  extend(0, 0, 0, 0);
+  return thingsOf(best.subset).map((member) => group[member] ?? -1);
 }
 
-function tableOf(contest: Contest, group: readonly number[]): SubsetTable {
+function largestByTable(contest: Contest, group: readonly number[]): readonly number[] {
   const inside = membership(contest);
-  return tabulate(group.length, {
-    add: (thing) => inside.change(group[thing] ?? -1, 1),
-    remove: (thing) => inside.change(group[thing] ?? -1, -1),
+  const table = tabulate(group.length, {
+    add: (member) => inside.change(group[member] ?? -1, 1),
+    remove: (member) => inside.change(group[member] ?? -1, -1),
     allowed: inside.isAdmissible,
   });
-}
-
-/**
- * Builds the table from subset sums, for a group that competes for one key. Returns undefined if a sum
- * needs a bigint.
- */
-function singleKeyTable(contest: Contest, group: readonly number[]): SubsetTable | undefined {
-  const { sizes, left } = singleKeyDemand(contest, group);
-  const most = sizes.reduce(add, 0);
-  if (typeof most === "bigint") return undefined;
-  const sums = new Float64Array(2 ** group.length);
-  const table = new Uint8Array(sums.length).fill(1, 0, 1);
-  for (const [thing, size] of sizes.entries()) {
-    const [own, room] = [Number(size), Number(left)];
-    const without = 2 ** thing;
-    for (let subset = 0; subset < without; subset += 1) {
-      const sum = (sums[subset] ?? 0) + own;
-      sums[without + subset] = sum;
-      table[without + subset] = sum <= room ? 1 : 0;
-    }
-  }
-  return table;
+  const best = largestSubset(2 ** group.length - 1, table) ?? 0;
+  return thingsOf(best).map((member) => group[member] ?? -1);
 }
 
 /** Admits by size, the earliest first among equals, whatever still fits. */
