@@ -30,7 +30,6 @@ export const buildersSchema = z.strictObject({
 });
 
 export type Builders = z.infer<typeof buildersSchema>;
-export type Builder = z.infer<typeof builderSchema>;
 
 export function encodeBuilders(builders: Builders): string {
   return encodeWith(buildersSchema, builders);

@@ -33,7 +33,6 @@ export const historySchema = z.strictObject({
 });
 
 export type History = z.infer<typeof historySchema>;
-export type Deploy = z.infer<typeof deploySchema>;
 
 export function encodeHistory(history: History): string {
   return encodeWith(historySchema, history);

@@ -31,7 +31,7 @@ export type Scenario = {
 export type ScenarioProblem = {
   /** RFC 6901, into the scenario. */
   readonly pointer: string;
-  /** One-based, when the text is no JSON at all. */
+  /** One-based, for a syntax error. */
   readonly position: { readonly line: number; readonly column: number } | undefined;
   readonly message: string;
 };

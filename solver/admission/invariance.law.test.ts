@@ -15,7 +15,7 @@ import {
 } from "./cases/demo.testing.ts";
 import { judgeWith, type Loaded, load } from "./judge.ts";
 
-/** The demo with every balance and limit so many times as large. */
+/** Loads the demo with every balance and limit multiplied by `factor`. */
 function loaded(files: Files, factor = 1n): Loaded {
   const ledger = demoFile(domain);
   const text = ledger.text.replaceAll(/\b(200|60|40|150)\b/g, (n) => String(BigInt(n) * factor));

@@ -49,7 +49,7 @@ test.for(resultNames)("every change of a result is noticed, or needs a rerun: %s
 /** Fields that no admission is without, and fields that are never null. */
 const refused = new Set<string>();
 
-/** Undefined when it is no admission at all. */
+/** Returns undefined if the schema already rejects the document. */
 function certifiedOf(json: unknown, kind: string): Certified | undefined {
   if (refused.has(kind)) return undefined;
   const read = admissionSchema.safeParse(json);

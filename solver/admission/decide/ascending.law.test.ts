@@ -30,7 +30,7 @@ const small = fc.oneof(
   fc.bigInt({ min: -(2n ** 44n), max: 2n ** 44n }),
 );
 
-/** So many that numbers carry amount and position, of about the size from which on they cannot. */
+/** Amounts near the size at which amount and position no longer fit into one number. */
 const edge = fc.integer({ min: 33, max: 70 }).chain((length) => {
   const last = 2n ** 53n / BigInt(length);
   const most = fc.oneof(fc.bigInt({ min: last - 2n, max: last + 1n }), fc.constant(2n ** 60n));

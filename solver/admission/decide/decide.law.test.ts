@@ -249,7 +249,7 @@ test("law: a refusal by a bound states a fact, and names as few as the fact need
   );
 });
 
-/** The same with all balances and bounds higher by so much. */
+/** Raises all balances and bounds by the same amount. */
 function raised({ keys, ...rest }: Question, by: Int): Question {
   return {
     ...rest,

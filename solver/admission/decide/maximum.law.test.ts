@@ -3,58 +3,11 @@ import { expect, test } from "vitest";
 import { assertLaw } from "../../law.testing.ts";
 import { decide } from "./decide.ts";
 import { maximumOf, tabledMax } from "./maximum.ts";
-import type { Operation, Property, Question } from "./question.ts";
-
-type Move = { readonly from: number; readonly to: number; readonly amount: number };
-
-function operationOf({ from, to, amount }: Move, at: number): Operation {
-  const effects =
-    from === to || amount === 0
-      ? []
-      : [
-          { key: from, delta: -amount },
-          { key: to, delta: amount },
-        ];
-  const touches = [...new Set([from, to])];
-  return {
-    id: `t${at}`,
-    footprint: touches.map((key) => `K${key}`),
-    touches,
-    effects,
-    barred: undefined,
-  };
-}
-
-function questionOf(
-  balances: readonly number[],
-  cap: number | null,
-  moves: readonly Move[],
-  properties: readonly Property[],
-): Question {
-  return {
-    keys: balances.map((initial, at) => ({
-      key: `K${at}`,
-      initial,
-      limits: [
-        { name: `floor ${at}`, kind: "at_least", limit: 0 },
-        ...(cap === null ? [] : [{ name: `cap ${at}`, kind: "at_most" as const, limit: cap }]),
-      ],
-    })),
-    properties,
-    searchBound: 8,
-    operations: moves.map(operationOf),
-  };
-}
+import { even, type Move, questionOf } from "./moves.testing.ts";
+import type { Question } from "./question.ts";
 
 const move = (amount: fc.Arbitrary<number>): fc.Arbitrary<Move> =>
   fc.record({ from: fc.nat({ max: 2 }), to: fc.nat({ max: 2 }), amount });
-
-const even: Property = {
-  name: "even",
-  scope: "step",
-  keys: [0],
-  holds: ([balance = 0]) => Number(balance) % 2 === 0,
-};
 
 const balances = fc
   .array(fc.integer({ min: 0, max: 9 }), { minLength: 3, maxLength: 3 })

@@ -4,8 +4,16 @@ import { add, type Int } from "../../bosatsu/evaluate/int.ts";
 import { assertLaw } from "../../law.testing.ts";
 import { decide } from "./decide.ts";
 import { tabledMax } from "./maximum.ts";
+import { even, questionOf } from "./moves.testing.ts";
 import { priceOf } from "./price.ts";
-import type { Operation, Question } from "./question.ts";
+import type { Operation, Property, Question } from "./question.ts";
+
+const noThree: Property = {
+  name: "no three",
+  scope: "step",
+  keys: [1],
+  holds: ([balance = 0]) => Number(balance) % 4 !== 3,
+};
 
 /**
  * Each operation moves an amount between two of three keys. The first key has to stay even, and the
@@ -26,45 +34,12 @@ const questions = fc
   })
   .map(
     ({ initial, cap, moves }): Question => ({
-      keys: initial.map((balance, at) => ({
-        key: `K${at}`,
-        initial: balance * 2,
-        limits: [
-          { name: `floor ${at}`, kind: "at_least", limit: 0 },
-          { name: `cap ${at}`, kind: "at_most", limit: cap * 2 },
-        ],
-      })),
-      properties: [
-        {
-          name: "even",
-          scope: "step",
-          keys: [0],
-          holds: ([balance = 0]) => Number(balance) % 2 === 0,
-        },
-        {
-          name: "no three",
-          scope: "step",
-          keys: [1],
-          holds: ([balance = 0]) => Number(balance) % 4 !== 3,
-        },
-      ],
-      operations: moves.map(({ from, by, amount }, at): Operation => {
-        const to = (from + by) % 3;
-        const effects =
-          amount === 0
-            ? []
-            : [
-                { key: from, delta: -amount },
-                { key: to, delta: amount },
-              ];
-        return {
-          id: `t${at}`,
-          footprint: [`K${from}`, `K${to}`],
-          touches: [from, to],
-          effects,
-          barred: undefined,
-        };
-      }),
+      ...questionOf(
+        initial.map((balance) => balance * 2),
+        cap * 2,
+        moves.map(({ from, by, amount }) => ({ from, to: (from + by) % 3, amount })),
+        [even, noThree],
+      ),
       searchBound: 9,
     }),
   );

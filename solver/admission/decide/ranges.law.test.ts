@@ -6,32 +6,13 @@ import { decide } from "./decide.ts";
 import { explainer } from "./explain.ts";
 import { holdersOf } from "./holders.ts";
 import { violatedAtStart } from "./initial-reasons.ts";
-import type { Operation, Property, Question, Reason } from "./question.ts";
+import { type Move, operationOf } from "./moves.testing.ts";
+import type { Property, Question, Reason } from "./question.ts";
 import { admittedRanges, fitsAfterWrite, independentRanges, type Range } from "./ranges.ts";
 
 /** What a range says is what deciding says, value by value. */
 
-const keys = ["A", "B", "C"];
-
-type Move = { readonly from: number; readonly to: number; readonly amount: number };
-
-function operationOf({ from, to, amount }: Move, at: number): Operation {
-  const touches = [...new Set([from, to])];
-  const effects =
-    from === to || amount === 0
-      ? []
-      : [
-          { key: from, delta: 0 - amount },
-          { key: to, delta: amount },
-        ];
-  return {
-    id: `t${at}`,
-    footprint: touches.map((key) => keys[key] ?? ""),
-    touches,
-    effects,
-    barred: undefined,
-  };
-}
+const keys = ["K0", "K1", "K2"];
 
 const move = fc.record({
   from: fc.nat({ max: 2 }),

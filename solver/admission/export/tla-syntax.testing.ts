@@ -1,7 +1,7 @@
 /**
  * A strict reader of the part of TLA+ that `tlaModule` writes, after Lamport, "Specifying Systems",
  * chapter 15: declarations, definitions, operators with their precedences, aligned lists of `/\`, and
- * names that are declared before they are used, once, with so many arguments. Not TLC's own parser: what
+ * names that are declared before they are used, once, with the right arity. Not TLC's own parser: what
  * this takes, that one should; what this refuses may be TLA+ all the same.
  */
 export function refuseUnlikeTla(module: string): void {

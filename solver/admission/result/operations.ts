@@ -43,7 +43,7 @@ export function operationEntries(
         delta: String(delta),
       })),
     };
-    // V8 is much slower at spreading the two into a third object.
+    // Extending the entry avoids copying it for each operation of a large batch.
     return Object.assign(entry, barred(judged, at) ?? decided(at));
   };
 }

@@ -46,7 +46,7 @@ const batch = fc.uniqueArray(fc.record({ id, source: key, target: key, amount })
   maxLength: 12,
 });
 
-/** So many small transfers before the others that the holders of a key are counted, not named. */
+/** Enough small transfers before the others that the holders of a key are counted, not named. */
 const crowded = fc
   .record({
     count: fc.integer({ min: 33, max: 40 }),
@@ -101,7 +101,7 @@ test("law: a result fits its schema and has its fields in the schema's order", (
   );
 });
 
-/** Of which form a refusal's text is. */
+/** Names the variant of a refusal. */
 function shapeOf({ heldBy, repair }: BoundWhy): string {
   const holders = heldBy.ids === undefined ? "counted" : "named";
   return `${heldBy.side}, ${holders}, with${repair === null ? "out" : " a repair"}`;
