@@ -118,7 +118,7 @@ const rows: readonly Row[] = [
     "a batch with a key twice",
     admit,
     operation('{"a": 1, "a": 2}'),
-    'file:1:57: the key "a" stands',
+    'file:1:57: the key "a" appears twice',
   ],
   ["a batch with a key of prototypes", admit, '[{"__proto__": 1}]', "file: at /0/__proto__: "],
   [

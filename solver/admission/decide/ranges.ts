@@ -40,7 +40,7 @@ export function independentRanges(question: Question, decision: Decision): reado
 /** What is held fixed while an operation's amount varies. */
 type Given = "the batch" | "the other admitted";
 
-export type AdmittedRange = Range & { readonly given: Given };
+type AdmittedRange = Range & { readonly given: Given };
 
 /** Returns the range of amounts for which an operation is admitted, if a range can express that. */
 export type RangeOf = (at: number) => AdmittedRange | undefined;

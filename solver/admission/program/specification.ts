@@ -45,7 +45,7 @@ export type View =
   | { readonly tag: "entries"; readonly entries: Fn; readonly balance: Fn };
 
 /** Inc or Dec; which of the two is a debit depends on the amount. */
-export type Row = { readonly sign: "increase" | "decrease"; readonly key: Fn; readonly amount: Fn };
+type Row = { readonly sign: "increase" | "decrease"; readonly key: Fn; readonly amount: Fn };
 
 type DeclaredBound = {
   readonly name: string;
