@@ -22,6 +22,8 @@ import {
 } from "./random-core.testing.ts";
 import { patternOf } from "./random-pattern.testing.ts";
 
+// Generates random well-typed expressions for the evaluator's property tests.
+
 /** What may be mentioned, and how many levels an expression may still have. */
 export type At = { readonly variables: readonly Variable[]; readonly depth: number };
 

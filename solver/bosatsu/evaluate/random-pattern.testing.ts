@@ -12,6 +12,8 @@ import {
   wildcard,
 } from "./random-core.testing.ts";
 
+// Generates random well-typed patterns for the evaluator's property tests.
+
 /** A pattern with the names that it binds. */
 export type Made = { readonly pattern: CorePattern; readonly variables: readonly Variable[] };
 

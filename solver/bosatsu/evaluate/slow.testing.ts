@@ -15,6 +15,8 @@ import { asFn } from "./code.ts";
 import { isData, itemsOf, listOf } from "./data.ts";
 import { fromBigInt } from "./int.ts";
 
+// A naive interpreter: the oracle with which tests compare the evaluator.
+
 /**
  * Core as it reads: an environment for each scope, every way to fit a pattern in order, nothing
  * prepared and nothing remembered but top-level values. Only Predef's own hosts are shared with what
