@@ -9,6 +9,7 @@ import {
   outcomeText,
   problemsOf,
   readReasons,
+  unknownTitles,
   writeRow,
 } from "./mutation/outcome.ts";
 import { readTrials } from "./mutation/trials.ts";
@@ -23,7 +24,8 @@ ${names.join(", ")}; without a name, all of them. The counts are
 written to scripts/mutation/results.json.
 
 Exit status: 0 at least 90 % of the faults are noticed, and scripts/mutation/survivors.json gives the
-reason for every other one; 1 it is not so, and each fault is named; 2 a test fails without any fault.`;
+reason for every other one; 1 it is not so, and each fault is named; 2 a test fails without any fault,
+or scripts/mutation/kernels.ts names a test that does not exist.`;
 
 const { values, positionals } = parseArgs({
   options: { help: { type: "boolean", short: "h", default: false } },
@@ -42,8 +44,8 @@ async function tryKernels(asked: readonly string[]): Promise<number> {
   let status = 0;
   for (const kernel of (asked.length === 0 ? names : asked).map(readKernel)) {
     const outcome = await tryKernel(kernel);
-    if (outcome === undefined) {
-      complain(`mutation: the tests of ${kernel.name} do not pass over the instrumented files.`);
+    if (typeof outcome === "string") {
+      complain(`mutation: ${outcome}.`);
       return 2;
     }
     say(outcomeText(outcome));
@@ -55,8 +57,8 @@ async function tryKernels(asked: readonly string[]): Promise<number> {
   return status;
 }
 
-/** Tries every mutant of a kernel. Returns undefined when a test fails on the unchanged code. */
-async function tryKernel(kernel: KernelOnDisk): Promise<Outcome | undefined> {
+/** Tries every mutant of a kernel. Returns a message when no count can be given. */
+async function tryKernel(kernel: KernelOnDisk): Promise<Outcome | string> {
   const folder = inRoot("build", "mutation");
   mkdirSync(folder, { recursive: true });
   const trials = `${folder}/${kernel.name.replaceAll(" ", "-")}.jsonl`;
@@ -66,7 +68,11 @@ async function tryKernel(kernel: KernelOnDisk): Promise<Outcome | undefined> {
     MUTATION_TRIALS: trials,
     MUTATION_COUNT: String(kernel.mutants.length),
   });
-  return status === 0 ? outcomeOf(kernel, readTrials(trials), readReasons()) : undefined;
+  if (status !== 0) return `the tests of ${kernel.name} do not pass over the instrumented files`;
+  const log = readTrials(trials);
+  const unknown = unknownTitles(kernel.skipped, log).map((title) => JSON.stringify(title));
+  if (unknown.length === 0) return outcomeOf(kernel, log, readReasons());
+  return `${kernel.name} has no test called ${unknown.join(" or ")}: update scripts/mutation/kernels.ts`;
 }
 
 function runTests(env: Readonly<Record<string, string>>): Promise<number> {

@@ -8,15 +8,36 @@ type Kernel = {
   /** Patterns of paths, from the top of the repository. */
   readonly files: readonly string[];
   readonly tests: readonly string[];
-  /** Matches the full names of tests to skip, because they cover other code. */
-  readonly skipped?: RegExp;
+  /**
+   * Exact titles of tests or `describe` blocks to skip, because they cover other code. A title that no
+   * longer exists fails the run, so renaming a test cannot silently change what is counted.
+   */
+  readonly skipped?: readonly string[];
 };
 
 /** The ledger's conformance suite, on in-process PostgreSQL. */
 const conformance = "ledger/store/pglite.test.ts";
 
 /** Its sections that cover neither postings nor verification. */
-const elsewhere = "the door|migrate|apply|the relay|patience|restored|reads|status";
+const elsewhere = [
+  "the door",
+  "migrate",
+  "apply",
+  "the relay",
+  "patience",
+  "a database restored from a dump",
+  "reads",
+  "status counts what is not handed over, what waits and what is parked",
+  "law: applying a file comes to the same as telling its events one by one",
+  "law: so does handing over, with patience",
+  "law: after any events the live table is the rebuilt one, row by row, and says what stands",
+];
+
+/** Laws of admission that cover neither escrow nor search. */
+const otherLaws = [
+  "law: a refusal names admitted operations only",
+  "the questions of these laws are worth asking",
+];
 
 /** Files that only format messages are left out. */
 export const kernels: readonly Kernel[] = [
@@ -31,19 +52,61 @@ export const kernels: readonly Kernel[] = [
       "ledger/journal/{append,append-all,build-postings,keys,stamps,stored-journal,uuidv7}.ts",
     ],
     tests: ["ledger/journal/*.test.ts", conformance],
-    // One conflict stands for those in other fields, which have tests without a database.
-    skipped: new RegExp(
-      `${elsewhere}|(second|third) guard|it is deferred|verify and rebuild|broken in every|rebuilt|and another (?!lines\\[0\\]\\.amount)`,
-    ),
+    skipped: [
+      ...elsewhere,
+      "the second guard: a writer of raw SQL, stopped at COMMIT",
+      "why it is deferred: an immediate check refuses every journal at its first line",
+      "the third guard: code that rewrites history",
+      "a plan made while the ledger is empty reads no whole table later",
+      "a ledger broken in every way at once",
+      "verify and rebuild",
+      // One conflict stands for those in other fields, which have tests without a database.
+      "and another date: refused, and nothing is written",
+      "and another group: refused, and nothing is written",
+      "and another kind: refused, and nothing is written",
+      "and another lines[0].member: refused, and nothing is written",
+      "and another lines[0].currency: refused, and nothing is written",
+      "and another lines: refused, and nothing is written",
+    ],
   },
   {
     name: "verify",
     files: ["ledger/audit/{heads,projection,verify,verify-chain,verify-guards,verify-history}.ts"],
     tests: [conformance],
-    // Runs only those cases of a broken ledger that no other test covers.
-    skipped: new RegExp(
-      `${elsewhere}|append|the guards|rebuilding|rebuilt|for people|in that way\\W+(?!\\W|zero|two|each|all|the last|a reversal|a role|a guard that is down: drop trigger journals)`,
-    ),
+    skipped: [
+      ...elsewhere,
+      "the guards",
+      "append",
+      "append many",
+      "rebuilding the balances",
+      "for people: by currency, with names and exact differences",
+      // Other tests cover these ways to break a ledger.
+      "a drifted row, a missing row and a row out of nowhere",
+      "a stamp of another journal",
+      "an amount moved between members, with the balances kept in step",
+      "a line taken out",
+      "a version renamed: a gap, and a reversal of nothing of its name",
+      "an only version that is there twice",
+      "an amended version that was never taken back",
+      "a journal cut out of the middle, with all that points at it",
+      "postings without a journal",
+      "an event taken out of the outbox, one from another database, other decimals",
+      "none, where nothing was tampered with",
+      "a guard that is down: alter table postings disable trigger postings_append_only",
+      "a guard that is down: alter table postings enable trigger postings_append_only",
+      "a guard that is down: drop trigger journals_append_only on journals",
+      "a guard that is down: alter table journals disable trigger journals_sealed",
+      "a guard that is down: alter table postings enable replica trigger postings_of_a_journal",
+      "a guard that is down: grant update on journals to ledger_app",
+      "a guard that is down: grant truncate on postings to public",
+      "a guard that is down: grant delete on deliveries to ledger_app",
+      "a guard that is down: grant truncate on postings to public",
+      "a guard that is down: create role anon; grant update on members to anon",
+      "a guard that is down: create role anon; grant insert (name) on groups to anon",
+      "a guard that is down: alter table outbox owner to ledger_app",
+      "a guard that is down: drop table exchange_reversals",
+      "who may only read weakens nothing",
+    ],
   },
   {
     name: "escrow",
@@ -56,7 +119,11 @@ export const kernels: readonly Kernel[] = [
       "solver/admission/decide/ranges.law.test.ts",
       "solver/admission/decide/decide.law.test.ts",
     ],
-    skipped: /in the order given|refusal by a property|refusal names|worth asking/,
+    skipped: [
+      ...otherLaws,
+      "law: in the order given, a component keeps its properties, whatever else is admitted",
+      "law: a refusal by a property names as few as leave no order, and as few as give one",
+    ],
   },
   {
     name: "search",
@@ -70,7 +137,13 @@ export const kernels: readonly Kernel[] = [
       "solver/admission/decide/maximum.law.test.ts",
       "solver/admission/decide/decide.law.test.ts",
     ],
-    skipped: /law: past the table|a refusal|worth asking/,
+    skipped: [
+      ...otherLaws,
+      "law: a refusal by a bound states a fact, and names as few as the fact needs",
+      "law: past the table, with floors alone, the smallest debits of each key are the proof",
+      "law: past the table, with floors and caps, what is chosen is within the bound",
+      "law: past the table, what is chosen of a searched component has an order",
+    ],
   },
   {
     name: "certificate",
@@ -97,7 +170,7 @@ export type KernelOnDisk = {
   /** A mutant's number is its index. */
   readonly mutants: readonly Mutant[];
   readonly tests: readonly string[];
-  readonly skipped: RegExp | undefined;
+  readonly skipped: readonly string[];
 };
 
 /** Reads a kernel's files. Throws when no kernel has this name, or nothing matches a pattern. */
@@ -116,7 +189,7 @@ export function readKernel(name: string): KernelOnDisk {
   // Quick tests before the laws, which try many inputs.
   const isLaw = (file: string) => file.endsWith(".law.test.ts");
   const ordered = [...tests.filter((file) => !isLaw(file)), ...tests.filter(isLaw)];
-  return { name, files, mutants, tests: ordered, skipped: kernel.skipped };
+  return { name, files, mutants, tests: ordered, skipped: kernel.skipped ?? [] };
 }
 
 function matching(patterns: readonly string[]): readonly string[] {

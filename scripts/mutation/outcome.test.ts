@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { instrument } from "./mutants.ts";
-import { outcomeOf, outcomeText, problemsOf } from "./outcome.ts";
+import { outcomeOf, outcomeText, problemsOf, unknownTitles } from "./outcome.ts";
 import type { Trial } from "./trials.ts";
 
 const source = "const f = () => a - b;\nconst g = () => a - b;\nconst h = () => a * b;\n";
@@ -56,4 +56,9 @@ describe("what became of the faults of a kernel", () => {
       "survivors.json gives a reason for what does not survive: k.ts: - → + in: const g = () => a - b;",
     ]);
   });
+});
+
+test("a skipped title that no test has any more is named", () => {
+  const trials: Trial[] = [reached(0), { kind: "skipped", titles: ["append many"] }];
+  expect(unknownTitles(["append", "append many"], trials)).toEqual(["append"]);
 });

@@ -47,6 +47,15 @@ export function readReasons(): Reasons {
 /** The percentage of faults that the tests must notice. */
 const noticedMin = 90;
 
+/** Returns the titles that a kernel skips but that none of its tests has. */
+export function unknownTitles(
+  skipped: readonly string[],
+  trials: readonly Trial[],
+): readonly string[] {
+  const seen = new Set(trials.flatMap((trial) => (trial.kind === "skipped" ? trial.titles : [])));
+  return skipped.filter((title) => !seen.has(title));
+}
+
 /** Adds up the trials of a kernel. */
 export function outcomeOf(
   { name, files, mutants }: Pick<KernelOnDisk, "name" | "files" | "mutants">,

@@ -3,6 +3,8 @@ import { z } from "zod";
 
 /** A line of the log through which the test process reports to `npm run mutation`. */
 const trialSchema = z.discriminatedUnion("kind", [
+  /** A test was skipped, because the kernel lists these titles of it or of the blocks around it. */
+  z.strictObject({ kind: z.literal("skipped"), titles: z.array(z.string()) }),
   /** A test runs through these faults; it was tried with those that no test had noticed so far. */
   z.strictObject({ kind: z.literal("reached"), numbers: z.array(z.int()) }),
   /** A test noticed the fault: it failed, or something in it did not end. */

@@ -1,5 +1,5 @@
 import fc from "fast-check";
-import { afterEach, beforeEach, TestRunner } from "vitest";
+import { afterEach, beforeEach, type RunnerTask, TestRunner } from "vitest";
 import { z } from "zod";
 import { readTrials, writeTrial } from "./trials.ts";
 
@@ -12,6 +12,8 @@ fc.configureGlobal({ seed: 1986, endOnFailure: true });
 const { MUTATION_TRIALS: trials, MUTATION_COUNT: count } = z
   .object({ MUTATION_TRIALS: z.string(), MUTATION_COUNT: z.coerce.number() })
   .parse(process.env);
+
+const skipped = z.array(z.string()).parse(JSON.parse(process.env["MUTATION_SKIPPED"] ?? "[]"));
 
 const none = -1;
 let active = none;
@@ -45,10 +47,18 @@ const noticed = new Set(
   readTrials(trials).flatMap((trial) => (trial.kind === "noticed" ? [trial.number] : [])),
 );
 
-beforeEach(() => {
+beforeEach(({ task, skip }) => {
   reached = new Uint8Array(count);
   turns = { longest: 0, all: 0 };
+  const titles = titlesOf(task).filter((title) => skipped.includes(title));
+  if (titles.length === 0) return;
+  writeTrial(trials, { kind: "skipped", titles });
+  skip();
 });
+
+function titlesOf({ name, suite }: RunnerTask): readonly string[] {
+  return [name, ...(suite === undefined ? [] : titlesOf(suite))];
+}
 
 afterEach(async ({ task }) => {
   const isFailed = (task.result?.errors ?? []).length > 0;

@@ -27,7 +27,7 @@ export default defineConfig({
   ],
   test: {
     include: [...tests],
-    ...(skipped === undefined ? {} : { testNamePattern: `^(?!.*(?:${skipped.source}))` }),
+    env: { MUTATION_SKIPPED: JSON.stringify(skipped) },
     setupFiles: [inRoot("scripts", "mutation", "try-mutants.ts")],
     environment: "node",
     // Cached modules from an ordinary run are not instrumented.
