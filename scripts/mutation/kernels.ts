@@ -78,6 +78,7 @@ export const kernels: readonly Kernel[] = [
       "the guards",
       "append",
       "append many",
+      "many events at once",
       "rebuilding the balances",
       "for people: by currency, with names and exact differences",
       // Other tests cover these ways to break a ledger.

@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { initialReasons } from "./initial-reasons.ts";
 import type { KeyState, Limit, Operation, Property, Question } from "./question.ts";
+import { isUndecided } from "./question.ts";
 
 const floor: Limit = { name: "floor", kind: "at_least", limit: 0 };
 const cap: Limit = { name: "cap", kind: "at_most", limit: 10 };
@@ -76,4 +77,10 @@ describe("why an operation cannot be decided whatever the others do", () => {
   ])("%s", ([, question, expected]) => {
     expect(initialReasons(question)).toEqual([expected]);
   });
+});
+
+test("every reason but a refusal by a rule leaves an operation undecided", () => {
+  expect(isUndecided(undefined)).toBe(false);
+  expect(isUndecided({ reason: "refused", rule: "closed" })).toBe(false);
+  expect(isUndecided({ reason: "unknown key", keys: ["a"] })).toBe(true);
 });
