@@ -130,7 +130,7 @@ function readArguments(args: readonly string[]) {
   }
 }
 
-/** The earlier measurement, or what is wrong with the file. */
+/** Returns the earlier measurement, or a message that says what is wrong with the file. */
 async function readBefore(file: string): Promise<Benchmark | string> {
   try {
     return decodeBenchmark(await readFile(file, "utf8"));
@@ -139,7 +139,7 @@ async function readBefore(file: string): Promise<Benchmark | string> {
   }
 }
 
-/** Asked before some minutes of measuring, not after. */
+/** Tells whether a file can be written, so that a bad path is refused before minutes of measuring. */
 async function canWrite(file: string): Promise<boolean> {
   const target = await access(file).then(
     () => file,

@@ -35,8 +35,8 @@ const firefox: Kind = {
 };
 
 /**
- * Where a Chromium is: `CHROME_PATH`, or one on the search path. On Debian and Ubuntu it installs one
- * with apt where there is none, and says so. Throws when there is no way to have one.
+ * Returns the path of Chromium, from `CHROME_PATH` or the search path. Installs it on Debian and Ubuntu where
+ * it is missing, and says so. Throws when there is none.
  */
 export async function findOrInstallBrowser(): Promise<string> {
   const found = findOrInstall(chromium);
@@ -46,10 +46,7 @@ export async function findOrInstallBrowser(): Promise<string> {
   return found;
 }
 
-/**
- * Where a Firefox is, in the same way, by `FIREFOX_PATH`. Nothing where there is no way to have one: the
- * tests that need it are then skipped, which it says.
- */
+/** Finds (`FIREFOX_PATH`) or installs Firefox. Without one it says that its tests are skipped. */
 export function findOrInstallFirefox(): string | undefined {
   const found = findOrInstall(firefox);
   if (found === undefined) say("There is no Firefox: the pages are not tried in it.");

@@ -171,7 +171,7 @@ async function build(options: Options): Promise<number> {
   return 0;
 }
 
-/** The pass that shards made on other machines, compared anew and laid out for the pages. */
+/** Joins the shards of other machines, compares their results again and writes `artifacts/`. */
 async function takenFrom(folder: string, onJudged: (judged: Judged) => void): Promise<Rerun> {
   const rerun = await joinShards(folder, onJudged);
   await rm(inRoot(artifactsFolder), { recursive: true, force: true });
@@ -179,7 +179,7 @@ async function takenFrom(folder: string, onJudged: (judged: Judged) => void): Pr
   return rerun;
 }
 
-/** What stops no build: another machine says otherwise, an old file could not be kept. */
+/** Reports a problem that does not stop the build. */
 function warn(title: string, sentence: string): void {
   if (process.env["GITHUB_ACTIONS"] === "true") core.warning(sentence, { title });
   else complain(sentence);
@@ -191,7 +191,7 @@ async function filesKept(previous: Previous | undefined, folder: string): Promis
   return keepFiles(folder, previous.place, { now: new Date(), tell });
 }
 
-/** Where pages find what is of this build alone. */
+/** Writes this build's own documents where the pages read them. */
 async function writeForPages(texts: Readonly<Record<string, string>>): Promise<void> {
   const folder = inRoot("build", "deploy");
   await mkdir(folder, { recursive: true });
@@ -227,7 +227,7 @@ async function publishEvidence(folder: string, name: string, report: object): Pr
   await writeFile(target, `${JSON.stringify(report, null, 2)}\n`);
 }
 
-/** In a workflow, an annotation for the first few problems of the made site. */
+/** Annotates the first few problems of the built site, when running in a workflow. */
 function annotate(problems: readonly SiteProblem[]): void {
   if (process.env["GITHUB_ACTIONS"] !== "true") return;
   for (const { file, sentence } of problems.slice(0, annotationsMax)) {

@@ -33,7 +33,7 @@ const characters = [
   ..."\u00a0©«°±·»×÷‐‑‒–—‘’“”•…′€£¥",
 ].join("");
 
-/** The bytes of a font of the site, the same for the same packages. */
+/** Returns a font of the site; the same packages give the same bytes. */
 export async function madeFont({ from, axes }: SiteFont): Promise<Buffer> {
   const whole = await readFile(createRequire(import.meta.url).resolve(from));
   // Ligatures would show code otherwise than it is typed.

@@ -11,7 +11,7 @@ const folder = join(dirname(fileURLToPath(import.meta.url)), "../solver/bosatsu/
 
 export const sourcesPath = join(folder, "sources.ts");
 
-/** The text of sources.ts for the library packages that lie beside it, in the order of their names. */
+/** Returns the text of `sources.ts` for the library's packages, sorted by name. */
 export function librarySourcesText(): string {
   const names = readdirSync(folder)
     .filter((name) => name.endsWith(".bosatsu"))
@@ -27,7 +27,7 @@ export function librarySourcesText(): string {
   ].join("");
 }
 
-/** A template literal keeps the lines, so that a change of a package is as readable here as there. */
+/** Quotes a text as a template literal, which keeps its lines readable in a diff. */
 function templateLiteral(text: string): string {
   return `\`${text.replaceAll(/[\\`]|\$\{/g, (special) => `\\${special}`)}\``;
 }

@@ -90,7 +90,7 @@ async function measureAll(runs: number, only: string): Promise<number> {
   }
 }
 
-/** One measurement, in a browser of its own, so that no cache helps. Throws when there is no score. */
+/** Measures a page in a new browser, so that no cache helps. Throws when there is no score. */
 async function measure(lighthouse: string, address: string): Promise<Round> {
   const { categories: found, audits, runtimeError } = await reportOf(lighthouse, address);
   const score = (name: string) => {
@@ -133,7 +133,7 @@ async function reportOf(
   return reportSchema.parse(JSON.parse(stdout));
 }
 
-/** Performance by its median, since it is a measurement; the others by their worst. */
+/** Returns the median score for performance, which varies, and the worst for the other categories. */
 function summaryOf(rounds: readonly Scores[]): Scores {
   const worst = (name: keyof Scores) => Math.min(...rounds.map((scores) => scores[name]));
   const sorted = rounds.map(({ performance }) => performance).toSorted((a, b) => a - b);

@@ -11,7 +11,7 @@ const folder = join(dirname(fileURLToPath(import.meta.url)), "../ledger/migratio
 
 export const migrationSourcesPath = join(folder, "sources.ts");
 
-/** The text of sources.ts for the migrations that lie beside it, in the order of their names. */
+/** Returns the text of `sources.ts` for the migrations, sorted by name. */
 export function migrationSourcesText(): string {
   const names = readdirSync(folder)
     .filter((name) => name.endsWith(".sql"))
@@ -27,7 +27,7 @@ export function migrationSourcesText(): string {
   ].join("");
 }
 
-/** A template literal keeps the lines, so that a migration is as readable here as there. */
+/** Quotes a text as a template literal, which keeps its lines readable in a diff. */
 function templateLiteral(text: string): string {
   return `\`${text.replaceAll(/[\\`]|\$\{/g, (special) => `\\${special}`)}\``;
 }

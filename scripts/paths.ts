@@ -4,7 +4,7 @@ import { fileURLToPath } from "node:url";
 /** The repository's top folder, wherever it was cloned. */
 export const root = path.resolve(path.dirname(fileURLToPath(import.meta.url)), "..");
 
-/** An absolute path for a repository-relative one. */
+/** Returns the absolute path for a repository-relative one. */
 export function inRoot(...parts: readonly string[]): string {
   return path.join(root, ...parts);
 }

@@ -4,8 +4,8 @@ import { endAfterUs } from "receipts/runs/left-behind.ts";
 import { complain, say } from "receipts/terminal.ts";
 import { z } from "zod";
 import { findOrInstallBrowser, findOrInstallFirefox } from "./browser.ts";
-import { installJudges } from "./judges.ts";
 import { inRoot } from "./paths.ts";
+import { installTestPrograms } from "./test-programs.ts";
 
 // Everything a change must pass: the site is built from scratch under a base path, then the test
 // runner runs every suite, the linters and the browser tests among them. Arguments go to the runner.
@@ -28,7 +28,7 @@ process.exitCode = await testEverything(process.argv.slice(2));
 async function testEverything(args: readonly string[]): Promise<number> {
   const browser = await findOrInstallBrowser();
   const firefox = findOrInstallFirefox();
-  installJudges();
+  installTestPrograms();
   const env = {
     CHROME_PATH: browser,
     FIREFOX_PATH: firefox ?? "",

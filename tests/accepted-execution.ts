@@ -3,7 +3,7 @@ import { acceptedOutputs } from "receipts/runs/accepted.ts";
 import { type Execution, readMaterials } from "receipts/runs/execute.ts";
 import { root } from "../scripts/paths.ts";
 
-/** What a machine would hand on that had executed a row just now: what was accepted of it. */
+/** Returns a row's accepted outputs in the form of a fresh execution. */
 export async function acceptedExecution(run: Run): Promise<Execution> {
   const outputs = await acceptedOutputs(run);
   if (outputs === undefined) throw new Error(`${run.id} is not accepted whole`);

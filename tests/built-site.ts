@@ -6,22 +6,21 @@ import { type MadePage, madeFiles, madePages } from "../scripts/pages/made-pages
 export const dist = path.resolve(process.env["RECEIPTS_DIST"] ?? "dist");
 export const base = (process.env["RECEIPTS_BASE"] ?? "/").replace(/\/*$/, "/");
 
-/** Every page, in the order of their files. */
+/** Returns every page, sorted by file. */
 export function builtPages(): readonly MadePage[] {
   return madePages(dist, base);
 }
 
-/** Pages to read: those are left out that only lead to where something is now. */
+/** Returns every page except redirects. */
 export function lastingPages(): readonly MadePage[] {
   return builtPages().filter(({ html }) => !html.includes('http-equiv="refresh"'));
 }
 
-/** Every file of the site, by its path in the built folder, sorted. */
+/** Lists every file of the built site, sorted. */
 export function builtFiles(): readonly string[] {
   return madeFiles(dist);
 }
 
-/** The bytes of a built file. */
 export function builtBytes(name: string): Buffer {
   return readFileSync(path.join(dist, name));
 }

@@ -77,13 +77,13 @@ export function copyOfRepository(
   };
 }
 
-/** What of this process's environment changes how soon another is ready, and nothing that it does. */
+/** Returns the variables that a copy inherits: none of them changes a result. */
 function passedOn(): Readonly<Record<string, string>> {
   const { PATH = "", NODE_COMPILE_CACHE: cache } = process.env;
   return { PATH, NO_COLOR: "1", ...(cache === undefined ? {} : { NODE_COMPILE_CACHE: cache }) };
 }
 
-/** The text of every file below a folder, by its path in it. */
+/** Reads every file below a folder, by its relative path. */
 export function filesBelow(folder: string): ReadonlyMap<string, string> {
   const entries = readdirSync(folder, { recursive: true, withFileTypes: true });
   const files = entries.filter((entry) => entry.isFile());

@@ -17,10 +17,7 @@ const manifestName = "deploy-manifest.json";
 /** What names the digest of the manifest, and is listed in `execution.json`. */
 const namingManifest = ["SHA256SUMS", "builders.json", "diff.json", "history.json"];
 
-/**
- * A copy of the built site as if its manifest had these runs alone: an audit finds nothing wrong there, and
- * is done sooner.
- */
+/** Copies the built site as if its manifest had only these runs, so that an audit passes and ends sooner. */
 export async function siteOf(ids: readonly string[]): Promise<LighterSite> {
   const { runs, schema } = decodeManifest(textOf(manifestName));
   const manifest = { schema, runs: runs.filter(({ id }) => ids.includes(id)) };
@@ -59,7 +56,7 @@ function textOf(name: string): string {
   return builtBytes(name).toString();
 }
 
-/** A copy of the built site that has these texts in the place of its own, and not what is gone. */
+/** Copies the built site with some texts replaced and some files left out. */
 function laidOut(
   texts: ReadonlyMap<string, string>,
   isGone: (name: string) => boolean,

@@ -13,8 +13,8 @@ export type OpenedSite = {
 };
 
 /**
- * The built site on a server of its own, and a browser: opened before the first test of the file or
- * block that calls this, closed after its last. Its parts throw when they are asked for before that.
+ * Serves the built site and opens a browser for the calling file or block. The parts throw when read before
+ * its first test.
  */
 export function openedSite(): OpenedSite {
   let server: SiteServer | undefined;

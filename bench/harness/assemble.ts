@@ -36,7 +36,7 @@ function amountsOf({ figures, curves = {} }: Found): readonly number[] {
   return lists.flatMap((list) => (list?.length === 0 ? [Number.NaN] : (list ?? [])));
 }
 
-/** The figures of a part in the one shape that all have. Throws when the part kept one to itself. */
+/** Returns a part's figures in the published format. Throws when the part left a planned figure out. */
 export function figuresOf(
   subject: BenchmarkSubject,
   part: Part,
@@ -73,7 +73,7 @@ function measured(samples: readonly Sample[]) {
   };
 }
 
-/** The curves of a part; none of a part that is missing. */
+/** Returns a part's curves; none where the part could not be measured. */
 export function curvesOf(
   subject: BenchmarkSubject,
   { name, curves = [] }: Part,

@@ -4,7 +4,7 @@ const words = { en: "a figure", ja: "図" };
 
 type Ratios = { readonly median: number; readonly low?: number; readonly high?: number };
 
-/** A figure of the language whose measured, reference and ratio are the same. */
+/** Returns a figure whose value, reference and ratio are equal. */
 export function figure(
   id: string,
   { median, low = median, high = median }: Ratios,
@@ -32,7 +32,7 @@ export function figure(
   };
 }
 
-/** A measurement of some machine. */
+/** Returns a measurement on a made-up machine. */
 export function benchmark(...figures: readonly BenchmarkFigure[]): Benchmark {
   return {
     schema: "receipts.benchmark/1",

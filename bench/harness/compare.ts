@@ -25,9 +25,8 @@ const roundsLeast = 3;
 const spreadAssumed = 1.25;
 
 /**
- * What became worse, and what better, by more than the spread. A spread is how many times the lower
- * quartile the upper one is; medians have to differ by more than the spreads of both measurements
- * together. Figures that only one of them has are left out.
+ * Returns the figures that became worse or better by more than both measurements' spreads together. A spread
+ * is the upper quartile divided by the lower. Figures that only one measurement has are left out.
  */
 export function compare(before: Benchmark, after: Benchmark): Comparison {
   const old = new Map(before.figures.map((figure) => [figure.id, figure]));
@@ -51,7 +50,7 @@ export function compare(before: Benchmark, after: Benchmark): Comparison {
   };
 }
 
-/** The comparison as lines for people. */
+/** Formats a comparison for a terminal. */
 export function comparisonText({ compared, worse, better, lost }: Comparison): string {
   const line = (word: string) => (change: Change) => {
     const { id, title, before, after, allowed } = change;

@@ -4,9 +4,8 @@ import { type Benchmark, benchmarkSubjects } from "@receipts/formats/benchmark.t
 type Named = Pick<Benchmark["figures"][number], "id" | "subject">;
 
 /**
- * A measurement of some parts taken into an earlier one of others: everything at once takes half an hour,
- * in which a machine has to be left alone. The answer is a sentence where the machines differ, since then
- * the figures do not belong on one page. Of several commits none is called clean.
+ * Merges a measurement of some parts into an earlier one. Returns a message where the machines differ, since
+ * their figures do not belong on one page. A merge of several commits is never marked clean.
  */
 export function onto(earlier: Benchmark, now: Benchmark): Benchmark | string {
   if (!isDeepStrictEqual(earlier.machine, now.machine)) {
@@ -24,7 +23,7 @@ export function onto(earlier: Benchmark, now: Benchmark): Benchmark | string {
   };
 }
 
-/** Those of now in the places of those of before, the others as they were, subject by subject. */
+/** Replaces earlier entries by new ones and keeps the rest, subject by subject. */
 function joined<Item extends Named>(before: readonly Item[], now: readonly Item[]): Item[] {
   const items = new Map([...before, ...now].map((item) => [item.id, item]));
   return benchmarkSubjects.flatMap((subject) =>

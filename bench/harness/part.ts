@@ -51,7 +51,7 @@ export class Missing extends Error {
   }
 }
 
-/** The rounds of two ways that took turns. */
+/** Pairs each round's value with the reference of the same round. */
 export function paired(
   values: readonly number[] | undefined,
   references: readonly number[] | undefined,

@@ -30,7 +30,7 @@ export function watcherOn(
   };
 }
 
-/** `7 figures, 1 target not met`, or why there are none. */
+/** Returns `7 figures, 1 target not met`, or the reason why there are none. */
 function partText(figures: readonly BenchmarkFigure[]): string {
   const outcomes = figures.map(({ outcome }) => outcome);
   const missed = outcomes.filter((it) => it.status === "measured" && it.met === false).length;

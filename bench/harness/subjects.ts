@@ -21,8 +21,8 @@ export async function partsOf(subject: BenchmarkSubject): Promise<readonly Part[
 export type Chosen = { readonly subject: BenchmarkSubject; readonly parts: readonly Part[] };
 
 /**
- * What was asked for, in the order of the subjects: each name is a subject or a part such as
- * `admission/batch`; no name asks for everything. A text says which name means nothing.
+ * Returns the parts that the names select, in the order of the subjects, or a message about an unknown name. A
+ * name is a subject or a part such as `admission/batch`; no name selects everything.
  */
 export async function chosenBy(names: readonly string[]): Promise<readonly Chosen[] | string> {
   const all = await Promise.all(

@@ -1,7 +1,7 @@
 import { type BenchmarkFigure, targetTally } from "@receipts/formats/benchmark.ts";
 import { amountIn, ratioText, targetText } from "@receipts/formats/benchmark-texts.ts";
 
-/** The figures for a terminal: a line each, in columns. */
+/** Formats the figures as a table for a terminal. */
 export function figureTable(figures: readonly BenchmarkFigure[]): string {
   const lines = [
     ["figure", "measured", "reference", "ratio", "target", ""],
@@ -20,7 +20,7 @@ export function figureTable(figures: readonly BenchmarkFigure[]): string {
     .join("\n");
 }
 
-/** `35 of 40 targets met, 3 not met, 2 not measured`. */
+/** Returns a line such as `35 of 40 targets met, 3 not met, 2 not measured`. */
 export function tally(figures: readonly BenchmarkFigure[]): string {
   const { met, missed, absent } = targetTally(figures);
   const all = met + missed + absent;

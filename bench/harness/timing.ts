@@ -2,8 +2,8 @@
 const stepsMs = 40;
 
 /**
- * Milliseconds that this thread computes: unlike a clock, it does not count what others take. What is too
- * short for that is taken by the clock.
+ * Returns the milliseconds of processor time that this thread spends on the work. Very short work is timed by
+ * the clock.
  */
 export function threadTime(work: () => unknown): number {
   const start = performance.now();
@@ -14,7 +14,7 @@ export function threadTime(work: () => unknown): number {
   return computed < stepsMs ? performance.now() - start : computed;
 }
 
-/** Milliseconds on the clock, for what other processes do. */
+/** Returns the milliseconds that the work takes by the clock. */
 export async function clockTime(work: () => unknown): Promise<number> {
   const start = performance.now();
   await work();
@@ -47,7 +47,7 @@ export function inTurns(
   return taken;
 }
 
-/** The same by the clock and without a first run, for work that is done elsewhere. */
+/** Times each way once a round by the clock, without warming up: for work in other processes. */
 export async function inTurnsByClock(
   ways: readonly (() => unknown)[],
   rounds: number,

@@ -59,7 +59,7 @@ export const typingPart: Part = {
   },
 };
 
-/** An editor with one file open, which hears what `yichus lsp` says of it. */
+/** Opens one file in `yichus lsp` as an editor would, and listens for its diagnostics. */
 async function openEditor(folder: string) {
   const server = spawn(process.execPath, [main, "lsp"], { stdio: ["pipe", "pipe", "inherit"] });
   const connection = createProtocolConnection(

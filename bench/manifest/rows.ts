@@ -86,7 +86,7 @@ async function executing({ run, program, text }: Row): Promise<void> {
   if (verdict !== "good") throw new Error(`${run.id} is ${verdict}`);
 }
 
-/** The program by itself, as Node starts it for a row. A later `--result` counts: the file goes where nothing of the repository lies. */
+/** Runs a row's program without the engine. The last `--result` wins, which keeps the file out of the sources. */
 function running({ run, program }: Row): void {
   const elsewhere = ["--result", inRoot("build", "bench-result.json")];
   const args = [...forShortRuns, program, ...run.command.slice(1), ...elsewhere];

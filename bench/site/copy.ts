@@ -14,8 +14,8 @@ export type BuiltCopy = {
 let built: { readonly copy: Copy; readonly made: BuiltCopy } | undefined;
 
 /**
- * The checkout that all parts of this process measure, built once: what is measured there changes no file
- * of the repository. Removed when the process ends. Throws with what the build said when it fails.
+ * Returns a built copy of the repository, shared by all parts of this process and removed at its end. Throws
+ * with the build's output when it fails.
  */
 export async function builtCopy(): Promise<BuiltCopy> {
   if (built !== undefined) return built.made;

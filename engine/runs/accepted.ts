@@ -11,22 +11,22 @@ export type Outputs = {
   readonly stderr: Buffer;
 };
 
-/** The files that an output is kept as, below the run's folder: a stream is `stdout.txt`. */
+/** Returns a run's outputs by file name; standard output becomes `stdout.txt`. */
 export function filesOf({ products, stdout, stderr }: Outputs): ReadonlyMap<string, Buffer> {
   return new Map([...products, ["stdout.txt", stdout], ["stderr.txt", stderr]]);
 }
 
-/** Where an accepted file of a run lies, from the top of the repository. */
+/** Returns the path of a run's accepted file, from the top of the repository. */
 export function acceptedPath({ id }: Run, file: string): string {
   return path.posix.join(acceptedFolder, id, file);
 }
 
-/** The accepted bytes of one file of a run; undefined when there is none. */
+/** Returns the accepted bytes of one file of a run, if there are any. */
 export function readAccepted(run: Run, file: string): Promise<Buffer | undefined> {
   return readFile(inRoot(acceptedPath(run, file))).catch(() => undefined);
 }
 
-/** What is accepted of a run, and the files of it that are missing or are not what its row pins. */
+/** Reads a run's accepted files, and lists those that are missing or differ from the row's digests. */
 export async function acceptedOf(
   run: Run,
 ): Promise<{ readonly outputs: Outputs; readonly wrong: readonly string[] }> {
@@ -46,8 +46,8 @@ export async function acceptedOf(
 }
 
 /**
- * All that was accepted of a run, as its row of the manifest pins it: for a machine that cannot run it.
- * Undefined when some of it is missing or is not what the row says.
+ * Returns a run's accepted outputs, for a machine that cannot execute it. Returns undefined when one is
+ * missing or differs from the row's digest.
  */
 export async function acceptedOutputs(run: Run): Promise<Outputs | undefined> {
   const { outputs, wrong } = await acceptedOf(run);

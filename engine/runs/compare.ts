@@ -18,7 +18,7 @@ export type Judged = {
   readonly findings: readonly Finding[];
 };
 
-/** The row with the digests of what was read and written in this execution. */
+/** Returns the row with the digests of what this execution read and wrote. */
 export function rowOf(run: Run, execution: Execution): Run {
   const measured = (bytes: Buffer | undefined) =>
     bytes === undefined ? {} : { digest: { sha256: sha256(bytes) }, bytes: bytes.length };
@@ -108,7 +108,7 @@ export type Lacking = {
   readonly reason: string;
 };
 
-/** A run that gives other bytes in other surroundings has not finished as declared: says where. */
+/** Fails a run whose second execution gave other bytes, and says where they differ. */
 export function judgeSecond(judged: Judged, first: Execution, second: Execution): Judged {
   const others = filesOf(second);
   const findings: Finding[] = [...filesOf(first)].flatMap(([file, bytes]) => {
@@ -189,7 +189,7 @@ function changed(
   });
 }
 
-/** The outputs that changed, each with where it and the accepted file part. */
+/** Returns a finding for each output that differs from its accepted file. */
 async function changedOutputs(
   run: Run,
   row: Run,
@@ -208,7 +208,7 @@ async function changedOutputs(
   );
 }
 
-/** Where the accepted file and this one part, and the accepted line that says so. */
+/** Returns the places where an output differs from the accepted file, with the accepted line. */
 async function explain(run: Run, file: string, bytes: Buffer): Promise<Partial<Finding>> {
   const path = acceptedPath(run, file);
   const accepted = await readAccepted(run, file);

@@ -80,7 +80,7 @@ export async function execute(
   }
 }
 
-/** The materials of a run by name, from where they lie. Throws when one does not exist. */
+/** Reads a run's materials, by name. Throws when one does not exist. */
 export async function readMaterials(run: Run, from: string): Promise<ReadonlyMap<string, Buffer>> {
   const materials = new Map<string, Buffer>();
   for (const { name } of run.materials) materials.set(name, await readFile(path.join(from, name)));
@@ -134,7 +134,7 @@ async function start(
   return { exitCode, stdout, stderr, usage, guard };
 }
 
-/** All that a process writes to one of its pipes. */
+/** Collects all that a process writes to one of its pipes. */
 function written(pipe: unknown): Promise<Buffer> {
   if (!(pipe instanceof Readable)) throw new Error("the process was started without this pipe");
   return buffer(pipe);

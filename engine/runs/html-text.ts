@@ -1,4 +1,4 @@
-/** A text as HTML that shows it: nothing of it is read as markup. */
+/** Escapes a text for HTML. */
 export function htmlText(text: string): string {
   return text
     .replaceAll("&", "&amp;")

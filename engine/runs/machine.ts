@@ -14,7 +14,7 @@ export function machine() {
   };
 }
 
-/** The checked-out commit, or `null` where there is no git or no history. */
+/** Returns the checked-out commit, or `null` without git or a history. */
 export function commitOf(): { readonly sha: string; readonly clean: boolean } | null {
   try {
     const sha = git("rev-parse", "HEAD").trim();

@@ -29,7 +29,7 @@ function describe(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
 }
 
-/** The line of the manifest where a row's file is named, for pointing a reviewer at it. */
+/** Returns the line of the manifest that names a row's file. */
 export function lineOf(text: string, run: Run, name: string): number {
   const lines = text.split("\n");
   const row = lines.findIndex((line) => line.includes(`"id": ${JSON.stringify(run.id)}`));

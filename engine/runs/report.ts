@@ -7,7 +7,7 @@ const digestShown = 12;
 /** A workflow shows ten annotations a step; the last one says how many more there are. */
 const annotationsMax = 9;
 
-/** `5 runs, 4 good, 1 bad`. */
+/** Returns a line such as `5 runs, 4 good, 1 bad`. */
 export function tally(judged: readonly Judged[]): string {
   const counts = new Map<string, number>();
   for (const { verdict } of judged) counts.set(verdict, (counts.get(verdict) ?? 0) + 1);
@@ -23,16 +23,12 @@ export function tally(judged: readonly Judged[]): string {
     : `${all}; ${reused} not executed again: nothing they depend on changed`;
 }
 
-/**
- * True when nothing stands in the way of publishing: no run gave anything else than what was accepted.
- * A run that this machine lacks something for is no obstacle, since its verdict says so; a deploy gives
- * no such verdict, because there it failed.
- */
+/** Tells whether every run is good or unavailable. A deploy has no unavailable runs: there they fail. */
 export function canPublish(judged: readonly Judged[]): boolean {
   return judged.every(({ verdict }) => verdict === "good" || verdict === "unavailable");
 }
 
-/** One line for a run, as it ends; ids are filled up to `width`. */
+/** Returns the line to print when a run ends; ids are padded to `width`. */
 export function progressLine({ row, exitCode, verdict }: Judged, width = 0): string {
   const digests = row.products.map(
     ({ name, digest }) => `${name} ${digest?.sha256.slice(0, digestShown) ?? "–"}`,
@@ -41,7 +37,7 @@ export function progressLine({ row, exitCode, verdict }: Judged, width = 0): str
   return `${verdict.padEnd(8)} ${row.id.padEnd(width)} ${ended}  ${digests.join("  ")}`;
 }
 
-/** What is wrong with a run, for a terminal: every part, the places that differ, both digests. */
+/** Explains for a terminal what is wrong with a run: each part, the places that differ, both digests. */
 export function explanation({ row, verdict, findings }: Judged): string {
   const lines = [`${verdict}: ${row.id}`, `  ${typedCommand(row)}`];
   for (const finding of findings) lines.push(...findingLines(finding));
@@ -72,7 +68,7 @@ function findingLines(finding: Finding): readonly string[] {
   return lines;
 }
 
-/** In a workflow: annotations on the checked-in lines and a table in the step summary. */
+/** Writes annotations and a step summary, when running in a workflow. */
 export async function reportToWorkflow(judged: readonly Judged[]): Promise<void> {
   if (process.env["GITHUB_ACTIONS"] !== "true") return;
   // It brings a client for the network, which takes longer to load than most runs take to compare.

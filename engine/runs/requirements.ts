@@ -31,7 +31,7 @@ export function noRequirements(): Requirements {
   };
 }
 
-/** What is published has to have run, so there a run that cannot is one that failed. */
+/** Returns the verdict of a run that this machine cannot execute: in a deploy it fails. */
 export function verdictWithout(environment: Readonly<Record<string, string | undefined>>) {
   return environment["RECEIPTS_DEPLOY"] === "1" ? ("fail" as const) : ("unavailable" as const);
 }

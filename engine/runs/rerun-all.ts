@@ -138,7 +138,7 @@ export async function earlierReport(): Promise<RerunReport["runs"]> {
   return rerunReportSchema.safeParse(JSON.parse(text)).data?.runs ?? [];
 }
 
-/** What rows that were judged come to, in the manifest's order. */
+/** Builds the result of a pass from its judged rows, in the manifest's order. */
 export function concluded(
   results: readonly Judged[],
   { executions, unavailable }: Pick<Rerun, "executions" | "unavailable">,
@@ -214,7 +214,7 @@ export async function rerunOne(
   }
 }
 
-/** A run that cannot be executed here is shown as it was accepted. */
+/** Judges a run that cannot be executed here, and returns its accepted outputs to show. */
 async function withoutIt(run: Run, reason: string, text: string): Promise<Done> {
   const materials = await readMaterials(run, root);
   const accepted = await acceptedOutputs(run);

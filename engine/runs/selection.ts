@@ -18,9 +18,8 @@ export function readShard(text: string): Shard | undefined {
 }
 
 /**
- * The ids that a selection takes, in the manifest's order. Shards deal the rows out in turn, so that
- * neighbours, which tend to take equally long, go to different machines; together they take every row
- * once.
+ * Returns the selected ids in the manifest's order. Shards take rows in turn, so that neighbours, which tend
+ * to take equally long, go to different machines.
  */
 export function selected(ids: readonly string[], { only, shard }: Selection): readonly string[] {
   const named = ids.filter((id) => only === undefined || id.startsWith(only));

@@ -108,8 +108,8 @@ async function readShards(folder: string, manifest: string): Promise<Saved> {
 }
 
 /**
- * The folders of shards: those below `folder`, or `folder` itself, since what one machine alone has handed
- * on is unpacked without a folder of its own.
+ * Returns the shards' folders below `folder`, or `folder` itself: GitHub unpacks a single artifact without a
+ * subfolder.
  */
 async function shardFolders(folder: string): Promise<readonly string[]> {
   const entries = await readdir(folder, { withFileTypes: true });

@@ -16,7 +16,7 @@ export const checks: readonly (readonly [tool: string, ...args: readonly string[
   ["knip", "--no-config-hints"],
 ];
 
-/** Where a tool is: the Node that this runs on, or one that a package has brought. */
+/** Returns the path of a tool: this Node, or a package's program. */
 export function programOf(tool: string): string {
   return tool === "node" ? process.execPath : inRoot("node_modules", ".bin", tool);
 }

@@ -59,8 +59,8 @@ export function typedPage(
 }
 
 /**
- * What the compiler complained of, each at its place in the page where it spoke of a converted file. Its
- * lines are `file(line,column): error TS…: message`, with more of the message indented below.
+ * Moves the compiler's errors from converted files to their places in the pages. An error reads
+ * `file(line,column): error TS…: message`, with more of the message indented below.
  */
 export function placed(said: string, files: ReadonlyMap<string, TypedFile>): readonly string[] {
   return said
@@ -86,7 +86,7 @@ function offsetOf(text: string, line: number, column: number): number {
   return before.reduce((sum, each) => sum + each.length + 1, 0) + column - 1;
 }
 
-/** In the form that the compiler uses. */
+/** Returns a place in the compiler's notation. */
 function placeIn(page: string, source: string, at: number): string {
   const before = source.slice(0, at).split("\n");
   return `${page}(${before.length},${(before.at(-1)?.length ?? 0) + 1})`;

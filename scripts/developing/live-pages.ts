@@ -37,7 +37,7 @@ export function livePages(): LivePages {
   };
 }
 
-/** A built site has `artifacts/` as they are, and the sources below `sources/`. */
+/** Returns the file that a built site would serve below `artifacts/` or `sources/`. */
 function publishedFile(url: string, base: string): string | undefined {
   const name = url.replace(/[?#].*$/, "");
   const below = name.startsWith(base) ? name.slice(base.length) : name.slice(1);

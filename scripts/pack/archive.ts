@@ -5,8 +5,8 @@ import { packTar } from "modern-tar";
 const mtime = new Date("1985-10-26T08:15:00Z");
 
 /**
- * A package as npm takes it, from files by name. The same files give the same bytes on every machine:
- * order, times and owners are fixed, and so is the compression, which in Node depends on the processor.
+ * Packs files as an npm package. The same files give the same bytes on every machine: order, times and owners
+ * are fixed, and Node's own compression is avoided because it depends on the processor.
  */
 export async function archiveOf(files: ReadonlyMap<string, Uint8Array>): Promise<Buffer> {
   const tar = await packTar(

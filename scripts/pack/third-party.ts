@@ -9,8 +9,8 @@ const manifestSchema = z.object({
 });
 
 /**
- * The licences of the packages whose code is in a bundle, by the files that went into it. Throws on a
- * package without one: it must not be passed on.
+ * Returns the licences of the packages whose files went into a bundle. Throws on a package without a licence,
+ * which must not be passed on.
  */
 export function thirdPartyNotice(inputs: readonly string[]): string {
   const packages = inputs.flatMap((file) => {

@@ -32,7 +32,7 @@ export async function readWithAxe(page: Page, options: AxeOptions = {}): Promise
   return builder.setLegacyMode(true).analyze();
 }
 
-/** What axe objects to, each as a rule and the elements that break it. */
+/** Lists each violated rule with the elements that break it. */
 export function objections({ violations }: AxeReport): readonly string[] {
   return violations.map(({ id, nodes }) => `${id}: ${nodes.map((it) => it.html).join(" | ")}`);
 }

@@ -17,9 +17,9 @@ type Site = {
 const languages = ["en", "ja"];
 
 /**
- * What is wrong with a made site, in the order of its files: links, anchors and assets that lead
- * nowhere, ids that stand twice, things loaded from elsewhere, and runs and pages that do not name each
- * other. It reads the folder and nothing else, so a stale file counts like any other.
+ * Returns the problems of a built site, sorted by file: links, anchors and assets that lead nowhere, repeated
+ * ids, files loaded from other hosts, and runs and pages that do not name each other. It reads only the
+ * folder, so a stale file counts like any other.
  */
 export function checkSite(
   folder: string,
@@ -75,7 +75,7 @@ function idsTwice(file: string, { ids }: MadePage): readonly SiteProblem[] {
   return [...twice].map((id) => ({ file, sentence: `has the id ${id} on more than one element` }));
 }
 
-/** What style sheets and scripts load: a page does not say it, and it goes missing unseen. */
+/** Finds missing files that style sheets and scripts load. */
 function assetProblems({ folder, base, files }: Site): readonly SiteProblem[] {
   return [...files]
     .filter((file) => /\.(css|js)$/.test(file))
@@ -98,7 +98,7 @@ function cssReferences(text: string): readonly string[] {
     .filter((reference) => !/^(data:|#)/.test(reference));
 }
 
-/** Only what the bundler wrote: a script may hold any text that looks like a path. */
+/** Returns only paths in the bundler's form: a script may hold other text that looks like a path. */
 function scriptReferences(text: string): readonly string[] {
   const quoted = /["'`]((?:\.{1,2}\/|\/)?(?:[\w-]+\/)*_astro\/[\w.@-]+|\.\/[\w.@-]+\.js)["'`]/g;
   return [...text.matchAll(quoted)].map((match) => match[1] ?? "");
@@ -118,8 +118,8 @@ type ShownRun = Pick<Run, "id" | "pages">;
 type Named = ReadonlyMap<string, ReadonlySet<string>>;
 
 /**
- * Each run has its page and a page that shows it; its row lists the posts, demos and notes that name it,
- * and no others; each page that tells of results names a run, and no page is left of a run that is gone.
+ * Checks that each run has its own page and is shown on another, that its row lists exactly the posts, demos
+ * and notes that name it, that each post and demo names a run, and that no page of a removed run is left.
  */
 function runProblems({ base, pages }: Site, runs: readonly ShownRun[]): readonly SiteProblem[] {
   const named = new Map([...pages].map(([file, page]) => [file, runsNamedBy(base, page)] as const));
@@ -157,7 +157,7 @@ function notOnItsPages(named: Named, language: string, run: ShownRun): readonly 
   });
 }
 
-/** What is written about a run is found from its row; lists and the pages of files name runs besides. */
+/** Finds posts, demos and notes that name a run whose row does not list them. */
 function notInItsRow(named: Named, language: string, run: ShownRun): readonly SiteProblem[] {
   return [...named].flatMap(([file, ids]) => {
     const [, its, page = ""] =
@@ -189,7 +189,7 @@ function runsNamedBy(base: string, { address, references }: MadePage): ReadonlyS
   );
 }
 
-/** `/receipts/en/` is the file `en/index.html` of the built folder. */
+/** Returns the file behind an address: `en/index.html` for `/receipts/en/`. */
 function fileOf(base: string, pathname: string): string {
   const name = pathname.slice(base.length);
   return name === "" || name.endsWith("/") ? path.posix.join(name, "index.html") : name;

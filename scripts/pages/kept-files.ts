@@ -56,7 +56,7 @@ async function executionAt(place: Place): Promise<ExecutionReport> {
   return decodeExecution(new TextDecoder().decode(bytes));
 }
 
-/** What is not made any more, by the end of the last build that made it, newest first. */
+/** Groups files that are no longer built by the last build that made them, newest first. */
 function deploysOf(
   { files, finishedOn }: ExecutionReport,
   made: ReadonlySet<string>,

@@ -11,7 +11,7 @@ export type MadePage = {
   readonly references: readonly string[];
 };
 
-/** Every page of a built folder, in the order of their files. `base` has a slash at both ends. */
+/** Reads every page of a built folder, sorted by file. `base` has a slash at both ends. */
 export function madePages(folder: string, base: string): readonly MadePage[] {
   return madeFiles(folder)
     .filter((name) => name.endsWith(".html"))
@@ -29,7 +29,7 @@ export function madePages(folder: string, base: string): readonly MadePage[] {
     });
 }
 
-/** Every file below a folder, by its path with forward slashes, sorted. */
+/** Lists every file below a folder, sorted, with forward slashes. */
 export function madeFiles(folder: string): readonly string[] {
   return readdirSync(folder, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())
@@ -40,7 +40,7 @@ export function madeFiles(folder: string): readonly string[] {
 
 type Attribute = { readonly name: string; readonly value: string };
 
-/** The attributes of every tag; text between tags, and in scripts, may look like some. */
+/** Returns the attributes of every tag, and ignores text and scripts that look like some. */
 function attributes(html: string): readonly Attribute[] {
   const markup = html.replaceAll(/(<script\b[^>]*>)[\s\S]*?<\/script>/gi, "$1");
   const tags = markup.matchAll(/<[a-z][\w-]*\s((?:"[^"]*"|'[^']*'|[^'">])*)>/gi);

@@ -63,7 +63,7 @@ export function weigh(folder: string, base: string, pages: readonly MadePage[]):
   };
 }
 
-/** A sentence for each budget that is not kept. */
+/** Returns a sentence for each exceeded budget. */
 export function overweight({ pages, parts }: Weights): readonly string[] {
   const kinds = ["reading", "scripts", "fonts", "fontFiles"] as const;
   return [

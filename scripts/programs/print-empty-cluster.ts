@@ -61,7 +61,7 @@ async function makeCluster(): Promise<Uint8Array> {
   return new Uint8Array(await tar.arrayBuffer());
 }
 
-/** The file appears whole or not at all, since another process may be looking for it. */
+/** Writes the cluster atomically, since another process may be looking for it. */
 async function keep(cluster: Uint8Array): Promise<void> {
   await mkdir(kept, { recursive: true });
   const unfinished = `${file}.${process.pid}`;

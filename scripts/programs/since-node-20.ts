@@ -1,6 +1,6 @@
 // The programs are bundled with what Node 20 lacks. Today that is one function.
 
-/** As ECMAScript 2024 has it. */
+/** Groups items as ECMAScript 2024 does. */
 function groupBy<Key, Item>(
   items: Iterable<Item>,
   keyOf: (item: Item, index: number) => Key,

@@ -14,7 +14,7 @@ export type ClientPrograms = {
   readonly path: (name: string) => string;
 };
 
-/** The first installation here that can dump; undefined when there is none. */
+/** Returns the first installation that can dump a database, if there is one. */
 export async function findClientPrograms(): Promise<ClientPrograms | undefined> {
   const installation = (await installations()).find(({ postgres }) =>
     ["pg_dump", "psql"].every((program) => existsSync(join(dirname(postgres), program))),
@@ -30,7 +30,7 @@ export async function findClientPrograms(): Promise<ClientPrograms | undefined> 
   };
 }
 
-/** What a program writes to standard output. Throws with what it complains of when it fails. */
+/** Returns a program's standard output. Throws with its standard error when it fails. */
 function run(program: string, args: readonly string[], input = ""): string {
   const options = { input, encoding: "utf8", maxBuffer: 2 ** 28 } as const;
   const { status, stdout, stderr } = spawnSync(program, args, options);

@@ -12,7 +12,7 @@ export const unpackedNginx = inRoot("build", "debian", "nginx");
 
 type Nginx = { readonly program: string; readonly types: string };
 
-/** The nginx of this machine and its list of media types; undefined when there is none. */
+/** Returns this machine's nginx and its list of media types, if there is one. */
 export function findNginx(): Nginx | undefined {
   return [unpackedNginx, "/"]
     .map((top) => ({
@@ -76,7 +76,7 @@ http {
   };
 }
 
-/** A port that nobody had a moment ago: nginx can't be asked to choose one. */
+/** Returns a port that was free a moment ago: nginx cannot choose one itself. */
 async function freePort(): Promise<number> {
   const server = createServer().listen(0, "127.0.0.1");
   await once(server, "listening");

@@ -8,7 +8,7 @@ import { ownFolder } from "./postgres.ts";
 /** Debian has it outside the path of most users. */
 const programs = ["pgbouncer", "/usr/sbin/pgbouncer"];
 
-/** Where PgBouncer is on this machine; undefined when it is not installed. */
+/** Returns the path of PgBouncer, if it is installed. */
 export function findPgbouncer(): string | undefined {
   return programs.find((program) => spawnSync(program, ["--version"]).status === 0);
 }

@@ -6,8 +6,8 @@ import { programPackage } from "../pack/program-package.ts";
 import { rerunProgram, runArchive } from "./run-archive.ts";
 
 /**
- * What a reader takes home, by its name on the site: both programs, and of each of their runs an archive that
- * runs it again. The same for the same sources.
+ * Returns the downloads by their names on the site: both programs, and for each of their runs an archive that
+ * repeats it. The same sources give the same bytes.
  */
 export async function takeHomeFiles({
   executions,
@@ -35,7 +35,7 @@ export async function takeHomeFiles({
   return files;
 }
 
-/** What pages put into the lines they show, so that nobody is served an archive of before. */
+/** Returns each download's digest. Pages put it into the address, so that no cache serves an old archive. */
 export function takeHomeDigests(
   files: ReadonlyMap<string, Buffer>,
 ): Readonly<Record<string, string>> {

@@ -101,13 +101,13 @@ function bytesAt(file: string): Buffer | undefined {
   return existsSync(file) ? readFileSync(file) : undefined;
 }
 
-/** What a program needs to start another one, such as a server. */
+/** Returns the environment that a program needs to start another, such as a server. */
 function system(): Readonly<Record<string, string>> {
   const { PATH = "", SystemRoot = "" } = process.env;
   return { PATH, SystemRoot };
 }
 
-/** Beside this package, where npx puts both, or installed where a shell finds it. */
+/** Finds a program beside this package, where npx puts it, or on the search path. */
 function findProgram(): string | undefined {
   const within = path.join(name, "bin", `${name}.mjs`);
   const folders = (process.env["PATH"] ?? "").split(path.delimiter);

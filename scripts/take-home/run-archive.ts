@@ -8,10 +8,7 @@ import { inRoot, root } from "../paths.ts";
 /** A run that is published: what it was given and what it gave. */
 type Shown = Outputs & { readonly materials: ReadonlyMap<string, Buffer> };
 
-/**
- * The archive of a run, as a package of npm: inputs, results, its row of the manifest, and the program
- * that runs it again and compares. `rerun` is that program, from `rerunProgram()`.
- */
+/** Packs a run for npm: inputs, results, its row of the manifest, and `rerun` from `rerunProgram()`. */
 export function runArchive(
   run: Run,
   { materials, ...outputs }: Shown,
@@ -38,7 +35,7 @@ export function runArchive(
   );
 }
 
-/** The program of every such archive, in one file. */
+/** Bundles the program that repeats an archive's run and compares the results. */
 export async function rerunProgram(): Promise<Uint8Array> {
   const { outputFiles } = await build({
     absWorkingDir: root,

@@ -25,7 +25,7 @@ export function contentSecurityPolicy(): AstroIntegration {
   };
 }
 
-/** The page with its policy as the first thing that a browser reads after the character set. */
+/** Inserts a page's policy right after its character set. */
 export function withPolicy(html: string): string {
   const charset = /<meta charset="?utf-8"?\s*\/?>/i;
   if (!charset.test(html))

@@ -1,4 +1,4 @@
-/** The text behind the few entities that the built pages have. */
+/** Decodes the few HTML entities that the built pages use. */
 export function decoded(text: string): string {
   return text
     .replaceAll("&lt;", "<")

@@ -51,7 +51,7 @@ async function articlesIn(blog: string): Promise<readonly Article[]> {
   return articles.toSorted((a, b) => compare(b.date, a.date) || compare(a.address, b.address));
 }
 
-/** A feed's own date is that of its newest post: the same pages make the same bytes. */
+/** Returns a feed dated by its newest post, so that the same pages give the same bytes. */
 function feedOf(articles: readonly Article[], language: Language, home: URL): Feed {
   const { siteName } = frameWords(language);
   const { home: words } = pageWords(language);

@@ -32,7 +32,7 @@ export function searchIndex(): AstroIntegration {
   };
 }
 
-/** A page that prints files: found by its name, not by everything in them. */
+/** Tells whether a page prints files. Search finds such a page by its first section alone. */
 function isRecord(address: string): boolean {
   return /^(runs|sources)\//.test(address);
 }

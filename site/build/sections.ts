@@ -9,8 +9,8 @@ const leftOutClasses = new Set(["receipt", "crumbs", "visually-hidden"]);
 /** Elements after which a word ends. */
 const blocks = new Set(["p", "li", "td", "th", "dt", "dd", "div", "h1", "h2", "h3", "br", "tr"]);
 /**
- * What of a built page can be found, one section for each `h2` with an id. `address` is that of the
- * page, relative to its language's home; an empty list for a page that has no title.
+ * Returns the searchable text of a built page, one section for each `h2` with an id; none for a page without a
+ * title. `address` is relative to the language's home.
  */
 export function sectionsOf(page: string, address: string): readonly Section[] {
   const document: Node = parse(page);

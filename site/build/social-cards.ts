@@ -50,7 +50,7 @@ export function socialCards(): AstroIntegration {
   };
 }
 
-/** What the runs of this build wrote, which the pages show as well. */
+/** Reads the results that cards show. */
 async function recorded(): Promise<Recorded> {
   const artifacts = new URL("../../artifacts/", import.meta.url);
   const textOf = (name: string) => readFile(new URL(name, artifacts), "utf8");
@@ -99,7 +99,7 @@ async function drawShare(share: object): Promise<void> {
   if (status !== 0) throw new Error(`a card could not be drawn: status ${status}`);
 }
 
-/** The renderer reads plain font files: cut to the letters on the cards, since whole ones are slow. */
+/** Writes the fonts as plain files for the renderer, cut to the cards' letters, since whole fonts are slow. */
 async function writeFonts(folder: string, text: string): Promise<string[]> {
   const resolve = createRequire(import.meta.url).resolve;
   return Promise.all(

@@ -16,7 +16,7 @@ const titleSize = 84;
 const lineSize = 66;
 const titleLinesMax = 4;
 
-/** A card of a page as SVG, in the light colours. */
+/** Draws a page's card as SVG, in the light colours. */
 export function cardOf({ title, language, scene }: Card): string {
   const measure = { language, ems: (width - 2 * edge) / titleSize, max: titleLinesMax };
   return [
@@ -41,7 +41,7 @@ function set(lines: readonly string[], size: number, top: number): readonly stri
 }
 type Measure = { readonly language: "en" | "ja"; readonly ems: number; readonly max: number };
 
-/** The text in lines of at most `ems` widths of the font; what does not fit ends with dots. */
+/** Wraps a text into lines of at most `ems` ems, and ends it with dots where it does not fit. */
 function linesOf(text: string, { language, ems, max }: Measure): readonly string[] {
   const parts = language === "ja" ? phrases(text) : text.split(/(?<= )/);
   if (text === "") return [];
@@ -56,12 +56,12 @@ function linesOf(text: string, { language, ems, max }: Measure): readonly string
   return shown;
 }
 
-/** Japanese may be broken after a mark, and else anywhere but before one. */
+/** Splits Japanese where a line may break: after punctuation, or anywhere except before it. */
 function phrases(text: string): readonly string[] {
   return text.match(/.[、。」』）・ー]*/gu) ?? [];
 }
 
-/** Wide letters count one em, others about half: enough to break lines by. */
+/** Estimates a text's width: one em for a wide letter, about half for others. */
 function emsOf(text: string): number {
   return [...text].reduce((sum, letter) => sum + (letter > "\u2e80" ? 1 : 0.52), 0);
 }

@@ -31,7 +31,7 @@ const colours = {
 };
 const left = 72;
 
-/** The scenes by the names of their cards. */
+/** Returns the scenes by the names of their cards. */
 export function scenesIn(
   language: Language,
   { ticket, relay, admission, bill, forged }: Recorded,
@@ -103,7 +103,7 @@ export function scenesIn(
   };
 }
 
-/** The two buyers, each with what was read before either had paid. */
+/** Draws the two buyers with what each read before either had paid. */
 function ticketPicture(race: Race, language: Language): string {
   const [level] = race.levels;
   const turns = walk(race, level?.start ?? 0, level?.outcomes[0]?.clearest ?? []);
@@ -170,7 +170,7 @@ function text(says: string, { x, y, size, fill, anchor = "start" }: Place): stri
   return `<text x="${x}" y="${y}" font-size="${size}" fill="${fill}" text-anchor="${anchor}">${says}</text>`;
 }
 
-/** What Asha owes for the only bill of a book. */
+/** Returns what Asha owes for the only bill of a book. */
 function shareIn({ groups }: Book): string {
   const [group] = groups;
   const asha = group?.members.find(({ name }) => name === "Asha")?.member;

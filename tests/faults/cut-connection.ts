@@ -13,8 +13,8 @@ import type { Ground, Stage } from "./stage.ts";
 const SOCKET = ".s.PGSQL.5432";
 
 /**
- * A line to a server that breaks: before what the client says has arrived, or, worse, after it, so that
- * the answer to it is lost and the client cannot know. COMMIT is like everything else.
+ * Cuts connections to a server, before a statement arrives or after it, so that the client cannot know its
+ * outcome. COMMIT is cut like any other statement.
  */
 export async function cutConnection({ installation, cluster }: Ground): Promise<Stage> {
   const server = await startServer(installation, { cluster });

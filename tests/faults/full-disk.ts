@@ -17,9 +17,8 @@ const DISK = 96 * MEBIBYTE;
 const PATIENCE = 6;
 
 /**
- * A server whose whole cluster, its log included, is on a small disk of its own that fills up between any
- * two statements. A statement then fails, or the server does; somebody makes room after a while, and
- * starts the server again if it had to give up. Mounting takes root on Linux.
+ * Runs a server on a small disk that fills up between two statements, so that a statement or the server fails.
+ * It frees the disk after a while and restarts the server if needed. Mounting needs root on Linux.
  */
 export async function fullDisk({ installation, cluster }: Ground): Promise<Stage> {
   const disk = mkdtempSync(join(tmpdir(), "evenly-disk-"));
@@ -87,7 +86,7 @@ export async function fullDisk({ installation, cluster }: Ground): Promise<Stage
   };
 }
 
-/** Whether a program succeeded, run as root: by itself, or through a `sudo` that asks nothing. */
+/** Runs a program as root, through a passwordless `sudo` if needed, and tells whether it succeeded. */
 function asRoot(...command: readonly string[]): boolean {
   const sudo = process.getuid?.() === 0 ? [] : ["sudo", "--non-interactive"];
   const [program = "", ...args] = [...sudo, ...command];

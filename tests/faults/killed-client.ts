@@ -46,7 +46,7 @@ export async function killedClient({ installation, cluster }: Ground): Promise<S
   };
 }
 
-/** What a client met with, or undefined when it was killed. */
+/** Runs a client and returns its report, or undefined when it was killed. */
 function client(...args: readonly string[]): Promise<Experience | undefined> {
   const program = new URL("client.ts", import.meta.url).pathname;
   const child = spawn(process.execPath, [program, ...args], {

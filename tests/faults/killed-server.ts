@@ -8,9 +8,8 @@ import type { Ground, Stage } from "./stage.ts";
 const KILLS_MAX = 3;
 
 /**
- * A server that is killed with all its processes (SIGKILL) between any two statements of somebody, while
- * others are in the middle of theirs, and right after a COMMIT that was answered. Durable commits: what
- * was answered must be there when it has recovered.
+ * Kills a server (SIGKILL) between two statements of one client while others are busy, and right after an
+ * acknowledged COMMIT. Commits are durable, so each acknowledged one must survive recovery.
  */
 export async function killedServer({ installation, cluster }: Ground): Promise<Stage> {
   const server = await startServer(installation, {

@@ -22,9 +22,8 @@ export type Outcome = {
 const PER_LEDGER = 15;
 
 /**
- * One made-up group a seed, on a server that the fault befalls. Throws `NotHere` when this machine cannot
- * make the fault. After a seed that goes wrong the others have a fresh ledger, and after
- * one that breaks off they are not tried.
+ * Simulates one group for each seed on a server with the fault. Throws `NotHere` when this machine cannot
+ * cause the fault. A failed seed gives the next a fresh ledger; an aborted one ends the run.
  */
 export async function runFault(
   ground: Ground,
@@ -59,7 +58,7 @@ export async function runFault(
   return { fault: name, seeds: seen, ...sum, wrong };
 }
 
-/** A group whose people could not even finish: what they were answered is a fault in itself. */
+/** Reports a group whose clients could not finish, which counts as a failure. */
 function brokenOff(error: unknown): SimulationResult {
   const what = error instanceof Error ? error.message : String(error);
   return { events: 0, failed: 0, unheard: 0, untimely: 0, wrong: [{ how: "broken off", what }] };

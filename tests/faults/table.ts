@@ -19,7 +19,7 @@ const HEAD = [
   "groups that fail",
 ];
 
-/** How often what went wrong: for a file, and in the order of the table's columns. */
+/** Counts each kind of failure, in the order of the table's columns. */
 export function countsOf({ fault, seeds, wrong, ...sum }: Outcome): FaultCounts["faults"][number] {
   const count = (...hows: readonly Wrong["how"][]) =>
     wrong.filter(({ how }) => hows.includes(how)).length;

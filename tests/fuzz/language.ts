@@ -12,7 +12,7 @@ const programs = [
   ...textsUnder("solver/bosatsu/library", ".bosatsu"),
 ];
 
-/** A problem has a place in its text, and words that name it. */
+/** Checks that a problem has a place in its text and a message. */
 function mustBeClear(problem: Problem, text: string): void {
   const { start, end } = problem.region;
   must(0 <= start && start <= end && end <= text.length, `${problem.code} lies at ${start}-${end}`);

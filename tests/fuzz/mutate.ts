@@ -45,7 +45,7 @@ const edit: fc.Arbitrary<Edit> = fc.oneof(
   fc.record({ tag: fc.constant("cut" as const), at: fc.nat() }),
 );
 
-/** Texts that are nearly one of the given ones: some with a few slips, some as they are, some just noise. */
+/** Generates variations of the given texts: with a few slips, unchanged, or pure noise. */
 export function nearly(texts: readonly string[]): fc.Arbitrary<string> {
   const edits = fc.array(edit, { minLength: 0, maxLength: 4 });
   const slipped = fc
@@ -89,7 +89,7 @@ function withEdit(text: string, made: Edit): string {
   return tokens.join("");
 }
 
-/** One bit of the UTF-8, read again as readers do that do not look. */
+/** Flips one bit of a text's UTF-8 and decodes it leniently. */
 function withFlip(text: string, at: number, bit: number): string {
   const octets = new TextEncoder().encode(text);
   if (octets.length === 0) return text;

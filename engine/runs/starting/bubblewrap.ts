@@ -44,7 +44,7 @@ export function sandbox(writable: readonly string[], directory: string) {
   ].flat();
 }
 
-/** The folders right below a hidden one in which the search path has tools, such as `~/.pyenv`. */
+/** Returns the folders right below a hidden one that hold tools of the search path, such as `~/.pyenv`. */
 function toolFolders(folder: string, hidden: readonly string[]): readonly string[] {
   const entries = (process.env["PATH"] ?? "").split(path.delimiter).filter(existsSync).map(real);
   const owned = entries.filter((entry) => closest(entry, hidden) === folder && entry !== folder);
@@ -52,7 +52,7 @@ function toolFolders(folder: string, hidden: readonly string[]): readonly string
   return [...new Set(first)].sort().map((name) => path.join(folder, name));
 }
 
-/** The innermost of some folders that holds an entry. */
+/** Returns the innermost of the folders that holds an entry. */
 function closest(entry: string, folders: readonly string[]): string | undefined {
   return folders
     .filter((folder) => entry === folder || entry.startsWith(`${folder}${path.sep}`))

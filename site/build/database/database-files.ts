@@ -61,7 +61,7 @@ type Files = DatabaseFiles & { readonly ledger: DatabaseFile };
 
 type Made = { readonly files: Files; readonly folder: string };
 
-/** The files in a folder of their own; its name changes with whatever they are made from. */
+/** Returns the files and their folder, which is named after the digest of their sources. */
 async function make(events: string, address: string): Promise<Made> {
   const parts = [
     path.join(enginePackage, "package.json"),
@@ -105,7 +105,7 @@ function engineFile(name: string): Promise<Buffer> {
   return readFile(path.join(enginePackage, "dist", name));
 }
 
-/** What a program prints that is given these bytes. */
+/** Runs Node with these bytes as input, and returns its output. */
 async function printedBy(program: readonly string[], given: Buffer = Buffer.of()): Promise<Buffer> {
   const running = promisify(execFile)(process.execPath, program, {
     encoding: "buffer",
@@ -117,8 +117,8 @@ async function printedBy(program: readonly string[], given: Buffer = Buffer.of()
 }
 
 /**
- * Named after what is inside, since another processor may pack it into other bytes. Not called `.gz`:
- * some hosts declare such files as encoded, and browsers then inflate them by themselves.
+ * Writes a gzipped file, named after its content, since another processor may pack it into other bytes. The
+ * name avoids `.gz`: some hosts declare such files as encoded, and browsers then inflate them.
  */
 async function packed(folder: string, name: string, bytes: Buffer): Promise<DatabaseFile> {
   const small = await promisify(gzip)(bytes, { level: 9 });
@@ -133,7 +133,7 @@ function withAddresses({ engine, bundle, image, ledger }: Files, start: string):
   return { engine: at(engine), bundle: at(bundle), image: at(image), ledger: at(ledger) };
 }
 
-/** `import { databaseFiles, ledgerFiles, ledgerEvents } from "receipts:database-files"`. */
+/** Provides the module `receipts:database-files`. */
 function fileList({ ledger, ...files }: Files, events: string): Plugin {
   const resolved = `\0${moduleName}`;
   return {
@@ -160,7 +160,7 @@ function withoutOwnFiles(): Plugin {
   };
 }
 
-/** What a build copies, `astro dev` serves from where it was made. */
+/** Serves the files during `astro dev`. */
 function servedFrom(folder: string, base: string): Plugin {
   const start = `${base.replace(/\/*$/, "/")}database/`;
   return {

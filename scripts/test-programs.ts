@@ -5,30 +5,30 @@ import { findNginx, unpackedNginx } from "./servers/nginx.ts";
 import { findPgbouncer } from "./servers/pgbouncer.ts";
 
 /** Programs of others that tests try the ledger with: each is the Debian package of its name. */
-const judges = [
+const programs = [
   {
     name: "hledger",
     here: () => spawnSync("hledger", ["--version"]).status === 0,
-    judges: "what evenly exports for it",
+    tests: "what evenly exports for it",
   },
   {
     name: "pgbouncer",
     here: () => findPgbouncer() !== undefined,
-    judges: "a ledger behind it",
+    tests: "a ledger behind it",
   },
 ];
 
 /**
- * Sees to it that these programs are here where they can be had: on Debian and Ubuntu they are installed.
+ * Installs these programs and nginx on Debian and Ubuntu, where they are missing.
  * Without one its tests are skipped, and say so.
  */
-export function installJudges(): void {
+export function installTestPrograms(): void {
   if (findNginx() === undefined) {
     say("Unpacking nginx into build/debian, to try the site on it.");
     unpackPackages(unpackedNginx, "nginx", "nginx-common");
     if (findNginx() === undefined) say("There is no nginx: the site is not tried on it.");
   }
-  const missing = judges.filter(({ here }) => !here());
+  const missing = programs.filter(({ here }) => !here());
   if (missing.length === 0) return;
   const packages = missing.map(({ name }) => name);
   say(`Installing what tests try the ledger with: ${packages.join(", ")}.`);
@@ -36,6 +36,6 @@ export function installJudges(): void {
   // A test starts one of its own; Debian starts one for the whole machine.
   if (packages.includes("pgbouncer")) endService("pgbouncer");
   for (const each of missing.filter(({ here }) => !here())) {
-    say(`There is no ${each.name}: ${each.judges} is not tested.`);
+    say(`There is no ${each.name}: ${each.tests} is not tested.`);
   }
 }
