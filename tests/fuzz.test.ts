@@ -2,8 +2,8 @@ import { expect, test } from "vitest";
 import { fuzz } from "./fuzz/subject.ts";
 import { subjects } from "./fuzz/subjects.ts";
 
-// The same inputs on every machine, and as many new ones; `npm run fuzz` tries more.
-const seeds = [1986, Date.now() % 2 ** 31];
+// The same inputs on every machine; the nightly workflow tries new ones with `npm run fuzz`.
+const seeds = [1986, 715_070_056];
 
 test.each(subjects)(
   "$name: a whole result or one clear error, whatever the input",

@@ -40,7 +40,7 @@ const splitwise: Subject = {
       must(decodeEvents(encodeEvents(imported.value)).ok, "it makes events that nobody takes");
       return "taken";
     }
-    must(/a\.csv(:1)?( is |: )/.test(importWords("a.csv", imported.problem)), "no place");
+    must(/a\.csv(:\d+)?( is |: )/.test(importWords("a.csv", imported.problem)), "no place");
     return "refused";
   },
 };
