@@ -92,19 +92,13 @@ export function lineNumbers(anchor: string): Transformer {
 }
 
 /** The language that a file's name says it is in. */
-export function codeLanguageOf(
-  name: string,
-): LanguageDefinition | "json" | "sql" | "ts" | "plaintext" {
-  if (name.endsWith(".bosatsu")) return bosatsuGrammar;
-  if (name.endsWith(".json")) return "json";
+export function codeLanguageOf(name: string): "sql" | "ts" | "plaintext" {
   if (name.endsWith(".sql")) return "sql";
   return name.endsWith(".ts") ? "ts" : "plaintext";
 }
 
-const bosatsuGrammar = textMateOf(bosatsuTokens);
-
 /** Languages of our own, beside those that come with the highlighter. */
-export const codeLanguages: LanguageDefinition[] = [bosatsuGrammar];
+export const codeLanguages: LanguageDefinition[] = [textMateOf(bosatsuTokens)];
 
 function colourOf(index: number): string {
   return `#${(index + 1).toString(16).padStart(6, "0")}`;

@@ -2,7 +2,7 @@ import { type Grammar, match } from "./tokens.ts";
 
 const text = '"(?:[^"\\\\]|\\\\.)*"?';
 
-/** JSON for the editor; the build's highlighter has a grammar of its own for it. */
+/** The tokens of JSON, for the editor and for files that pages print. */
 export const jsonTokens: Grammar = {
   name: "json",
   rules: [

@@ -65,8 +65,11 @@ function tokensOf(
 const compiled = new Map<string, RegExp>();
 
 function matchAt(pattern: string, line: string, at: number): Found | undefined {
-  const regex = compiled.get(pattern) ?? new RegExp(pattern, "dyu");
-  compiled.set(pattern, regex);
+  let regex = compiled.get(pattern);
+  if (regex === undefined) {
+    regex = new RegExp(pattern, "dyu");
+    compiled.set(pattern, regex);
+  }
   regex.lastIndex = at;
   const found = regex.exec(line);
   if (found === null || found[0] === "") return undefined;

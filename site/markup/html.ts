@@ -1,23 +1,22 @@
-import { attributesOf, flatten, type Markup } from "./markup.ts";
+import { attributesOf, type Markup } from "./markup.ts";
 
 const voidTags: ReadonlySet<string> = new Set(["br", "hr", "input"]);
 
 /** The markup as HTML; every text in it is text and never markup. */
 export function htmlOf(markup: Markup): string {
-  return flatten(markup)
-    .map((piece) => {
-      if (typeof piece === "string") return escaped(piece);
-      const { tag, children } = piece;
-      const attributes = attributesOf(piece).map(([name, value]) =>
-        value === "" ? ` ${name}` : ` ${name}="${escaped(value)}"`,
-      );
-      const opening = `<${tag}${attributes.join("")}>`;
-      return voidTags.has(tag) ? opening : `${opening}${htmlOf(children)}</${tag}>`;
-    })
-    .join("");
+  if (markup === undefined) return "";
+  if (typeof markup === "string") return escaped(markup);
+  if (!("tag" in markup)) return markup.reduce<string>((html, piece) => html + htmlOf(piece), "");
+  const { tag, children } = markup;
+  const attributes = attributesOf(markup).map(([name, value]) =>
+    value === "" ? ` ${name}` : ` ${name}="${escaped(value)}"`,
+  );
+  const opening = `<${tag}${attributes.join("")}>`;
+  return voidTags.has(tag) ? opening : `${opening}${htmlOf(children)}</${tag}>`;
 }
 
 function escaped(text: string): string {
+  if (!/[&<>"]/.test(text)) return text;
   return text
     .replaceAll("&", "&amp;")
     .replaceAll("<", "&lt;")
