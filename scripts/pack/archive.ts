@@ -1,5 +1,8 @@
 import { gzipSync } from "fflate";
 import { packTar } from "modern-tar";
+import { cached, sources } from "../cache.ts";
+
+const packer = sources("package-lock.json", "scripts/pack/archive.ts");
 
 /** Since 1980, which is the first year that every tool accepts. */
 const mtime = new Date("1985-10-26T08:15:00Z");
@@ -17,5 +20,5 @@ export async function archiveOf(files: ReadonlyMap<string, Uint8Array>): Promise
       return { header, body };
     }),
   );
-  return Buffer.from(gzipSync(tar, { level: 6, mtime }));
+  return cached([...packer, tar], () => gzipSync(tar, { level: 6, mtime }));
 }

@@ -17,14 +17,23 @@ export function madePages(folder: string, base: string): readonly MadePage[] {
     .filter((name) => name.endsWith(".html"))
     .map((name) => {
       const html = readFileSync(path.join(folder, name), "utf8");
-      const all = attributes(html);
-      const valued = (wanted: string) =>
-        all.flatMap(({ name, value }) => (name === wanted ? [value] : []));
+      let all: readonly Attribute[] | undefined;
+      const valued = (wanted: string) => {
+        all ??= attributes(html);
+        return all.filter(({ name }) => name === wanted).map(({ value }) => value);
+      };
+      let ids: readonly string[] | undefined;
+      // Most callers look into a few pages, so a page is parsed on first use.
       return {
         address: `${base}${name.replace(/index\.html$/, "")}`,
         html,
-        ids: valued("id"),
-        references: [...valued("href"), ...valued("src"), ...valued("srcset").flatMap(candidates)],
+        get ids() {
+          ids ??= valued("id");
+          return ids;
+        },
+        get references() {
+          return [...valued("href"), ...valued("src"), ...valued("srcset").flatMap(candidates)];
+        },
       };
     });
 }
@@ -40,17 +49,18 @@ export function madeFiles(folder: string): readonly string[] {
 
 type Attribute = { readonly name: string; readonly value: string };
 
-/** Returns the attributes of every tag, and ignores text and scripts that look like some. */
+/** Returns the attributes of tags with an id or a reference, and ignores text and scripts that look like some. */
 function attributes(html: string): readonly Attribute[] {
   const markup = html.replaceAll(/(<script\b[^>]*>)[\s\S]*?<\/script>/gi, "$1");
   const tags = markup.matchAll(/<[a-z][\w-]*\s((?:"[^"]*"|'[^']*'|[^'">])*)>/gi);
-  return [...tags].flatMap(([, inside = ""]) =>
-    [...inside.matchAll(/([^\s"'=/]+)=(?:"([^"]*)"|'([^']*)'|([^\s"'>]+))/g)].map(
-      ([, name = "", double, single, bare]) => ({
-        name: name.toLowerCase(),
-        value: decoded(double ?? single ?? bare ?? ""),
-      }),
-    ),
+  return [...tags.filter(([tag]) => /(?:id|href|src|srcset)=/i.test(tag))].flatMap(
+    ([, inside = ""]) =>
+      [...inside.matchAll(/([^\s"'=/]+)=(?:"([^"]*)"|'([^']*)'|([^\s"'>]+))/g)].map(
+        ([, name = "", double, single, bare]) => ({
+          name: name.toLowerCase(),
+          value: decoded(double ?? single ?? bare ?? ""),
+        }),
+      ),
   );
 }
 
@@ -59,6 +69,7 @@ function candidates(srcset: string): readonly string[] {
 }
 
 function decoded(text: string): string {
+  if (!text.includes("&")) return text;
   return text
     .replaceAll("&quot;", '"')
     .replaceAll("&#34;", '"')

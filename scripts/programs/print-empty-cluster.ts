@@ -1,16 +1,11 @@
-import { createHash } from "node:crypto";
-import { existsSync, readFileSync } from "node:fs";
-import { mkdir, rename, writeFile } from "node:fs/promises";
-import { createRequire } from "node:module";
-import path from "node:path";
-import { fileURLToPath } from "node:url";
+import { readFileSync } from "node:fs";
+import { setFlagsFromString } from "node:v8";
+import { cached, sources } from "../cache.ts";
+import { inRoot } from "../paths.ts";
 
 // A program, started with nothing but the time zone UTC: writes a PostgreSQL cluster, as initdb makes one, to
 // standard output as a tar. It is made once and kept, since it depends on nothing but the engine, Node and
 // this folder; installing the packages anew clears it.
-
-const require = createRequire(import.meta.url);
-const kept = fileURLToPath(new URL("../../node_modules/.cache/evenly-cluster", import.meta.url));
 
 /**
  * The template databases, and the write-ahead log that initdb leaves behind, are two thirds of a
@@ -31,25 +26,14 @@ const shrinking = [
   "checkpoint",
 ];
 
-const file = path.join(kept, `${keyOfCluster()}.tar`);
-if (!existsSync(file)) await keep(await makeCluster());
-process.stdout.write(readFileSync(file), () => process.exit(0));
-
-function keyOfCluster(): string {
-  const key = createHash("sha256").update(process.version);
-  const engine = require.resolve("@electric-sql/pglite");
-  for (const name of [
-    engine,
-    path.join(engine, "../pglite.wasm"),
-    fileURLToPath(import.meta.url),
-    fileURLToPath(new URL("stand-still.ts", import.meta.url)),
-  ]) {
-    key.update(readFileSync(name));
-  }
-  return key.digest("hex").slice(0, 16);
-}
+const inputs = [
+  readFileSync(inRoot("node_modules/@electric-sql/pglite/package.json")),
+  ...sources("scripts/programs/{print-empty-cluster,stand-still}.ts"),
+];
+process.stdout.write(await cached(inputs, makeCluster), () => process.exit(0));
 
 async function makeCluster(): Promise<Uint8Array> {
+  setFlagsFromString("--liftoff-only");
   await import("./stand-still.ts");
   const { PGlite } = await import("@electric-sql/pglite");
   // The engine clears its buffers at each start, and what it keeps for each connection: it has one. Files in
@@ -59,12 +43,4 @@ async function makeCluster(): Promise<Uint8Array> {
   for (const statement of shrinking) await engine.exec(statement);
   const tar = await engine.dumpDataDir("none");
   return new Uint8Array(await tar.arrayBuffer());
-}
-
-/** Writes the cluster atomically, since another process may be looking for it. */
-async function keep(cluster: Uint8Array): Promise<void> {
-  await mkdir(kept, { recursive: true });
-  const unfinished = `${file}.${process.pid}`;
-  await writeFile(unfinished, cluster);
-  await rename(unfinished, file);
 }

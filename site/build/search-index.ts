@@ -21,8 +21,8 @@ export function searchIndex(): AstroIntegration {
           const pages = await Promise.all(
             names.map(async (name) => {
               const address = name.slice(0, -"index.html".length);
-              const sections = sectionsOf(await readFile(path.join(home, name), "utf8"), address);
-              return isRecord(address) ? sections.slice(0, 1) : sections;
+              const page = await readFile(path.join(home, name), "utf8");
+              return sectionsOf(isRecord(address) ? firstSection(page) : page, address);
             }),
           );
           await writeFile(path.join(home, "search.json"), `${JSON.stringify(pages.flat())}\n`);
@@ -30,6 +30,12 @@ export function searchIndex(): AstroIntegration {
       },
     },
   };
+}
+
+/** Cuts a page before its first chapter or block of code, so that the files it prints are not parsed. */
+function firstSection(page: string): string {
+  const end = page.search(/<h2 id=|<pre\b/);
+  return end === -1 ? page : page.slice(0, end);
 }
 
 /** Tells whether a page prints files. Search finds such a page by its first section alone. */

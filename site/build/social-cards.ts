@@ -1,18 +1,18 @@
-import { once } from "node:events";
 import { mkdir, mkdtemp, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import { createRequire } from "node:module";
-import { availableParallelism, tmpdir } from "node:os";
+import { tmpdir } from "node:os";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
-import { Worker } from "node:worker_threads";
 import { admissionSchema } from "@receipts/formats/admission.ts";
 import { firstBookSchema } from "@receipts/formats/book.ts";
 import { decodeRace } from "@receipts/formats/race.ts";
+import { renderAsync } from "@resvg/resvg-js";
 import type { AstroIntegration } from "astro";
 import subsetFont from "subset-font";
 import { type Card, cardOf } from "../cards/card.ts";
 import { type Recorded, type Scene, scenesIn } from "../cards/scenes.ts";
 import { languages } from "../language/language.ts";
+import { cached } from "./cache.ts";
 import { decoded } from "./entities.ts";
 
 const fontPackages = [
@@ -78,25 +78,28 @@ function cardOn(html: string, language: Card["language"], scenes: Readonly<Recor
 
 async function drawAll(cards: ReadonlyMap<string, Card>, folder: string): Promise<void> {
   const drawn = [...cards].map(([name, card]) => [name, cardOf(card)] as const);
+  const program = await readFile(new URL(import.meta.url));
   const fonts = await mkdtemp(path.join(tmpdir(), "card-fonts-"));
+  let fontFiles: Promise<string[]> | undefined;
+  const draw = async (svg: string) => {
+    fontFiles ??= writeFonts(fonts, drawn.map(([, each]) => each).join(""));
+    const font = {
+      fontFiles: await fontFiles,
+      loadSystemFonts: false,
+      defaultFontFamily: "Source Serif 4",
+    };
+    return (await renderAsync(svg, { font })).asPng();
+  };
   try {
-    const fontFiles = await writeFonts(fonts, drawn.map(([, svg]) => svg).join(""));
-    for (const [name] of drawn)
-      await mkdir(path.dirname(path.join(folder, name)), { recursive: true });
-    const threads = availableParallelism();
-    const shares = Array.from({ length: threads }, (_, thread) =>
-      drawn.filter((_, at) => at % threads === thread),
+    await Promise.all(
+      drawn.map(async ([name, svg]) => {
+        await mkdir(path.dirname(path.join(folder, name)), { recursive: true });
+        await writeFile(path.join(folder, name), await cached([program, svg], () => draw(svg)));
+      }),
     );
-    await Promise.all(shares.map((share) => drawShare({ folder, fontFiles, cards: share })));
   } finally {
     await rm(fonts, { recursive: true, force: true });
   }
-}
-
-async function drawShare(share: object): Promise<void> {
-  const worker = new Worker(new URL("draw-cards.ts", import.meta.url), { workerData: share });
-  const [status] = await once(worker, "exit");
-  if (status !== 0) throw new Error(`a card could not be drawn: status ${status}`);
 }
 
 /** Writes the fonts as plain files for the renderer, cut to the cards' letters, since whole fonts are slow. */

@@ -1,7 +1,7 @@
 import { execFile } from "node:child_process";
 import { createHash } from "node:crypto";
-import { globSync } from "node:fs";
-import { cp, mkdir, readFile, rename, writeFile } from "node:fs/promises";
+import { globSync, readFileSync } from "node:fs";
+import { mkdir, readFile, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
@@ -9,6 +9,7 @@ import { gzip } from "node:zlib";
 import type { AstroIntegration } from "astro";
 import type { Plugin } from "vite";
 import type { DatabaseFile, DatabaseFiles } from "../../islands/database/files.ts";
+import { cached } from "../cache.ts";
 
 const moduleName = "receipts:database-files";
 const programOf = (name: string) => fileURLToPath(new URL(`../../../${name}`, import.meta.url));
@@ -16,9 +17,6 @@ const emptyCluster = programOf("scripts/programs/print-empty-cluster.ts");
 const standStill = programOf("scripts/programs/stand-still.ts");
 const ledgerCluster = programOf("ledger/print-ledger-cluster.ts");
 const enginePackage = path.resolve("node_modules/@electric-sql/pglite");
-
-/** Made once and kept: they depend on nothing but the engine, the programs that make them and the events. */
-const kept = path.resolve("node_modules/.cache/receipts-database");
 
 /**
  * Publishes PostgreSQL for the browser: the engine, its files and two ready clusters, an empty one and one with
@@ -35,11 +33,11 @@ export function databaseFiles({ events }: { readonly events: string }): AstroInt
         if (command !== "build" && command !== "dev") return;
         addWatchFile(path.resolve(events));
         made = await make(events, `${config.base.replace(/\/*$/, "/")}database/`);
-        const { files, folder } = made;
+        const { files, contents } = made;
         const plugins = () => [
           fileList(files, events),
           withoutOwnFiles(),
-          servedFrom(folder, config.base),
+          servedFrom(contents, config.base),
         ];
         updateConfig({
           vite: {
@@ -51,7 +49,9 @@ export function databaseFiles({ events }: { readonly events: string }): AstroInt
       },
       "astro:build:done": async ({ dir }) => {
         if (made === undefined) return;
-        await cp(made.folder, path.join(fileURLToPath(dir), "database"), { recursive: true });
+        const folder = path.join(fileURLToPath(dir), "database");
+        await mkdir(folder, { recursive: true });
+        for (const [name, bytes] of made.contents) await writeFile(path.join(folder, name), bytes);
       },
     },
   };
@@ -59,46 +59,36 @@ export function databaseFiles({ events }: { readonly events: string }): AstroInt
 
 type Files = DatabaseFiles & { readonly ledger: DatabaseFile };
 
-type Made = { readonly files: Files; readonly folder: string };
+/** The gzipped files by name. */
+type Contents = ReadonlyMap<string, Buffer>;
 
-/** Returns the files and their folder, which is named after the digest of their sources. */
+type Made = { readonly files: Files; readonly contents: Contents };
+
+/**
+ * Makes the files, for pages that find them below `address`. Each is named after its content, since another
+ * processor may pack it into other bytes. The names avoid `.gz`: some hosts declare such files as encoded, and
+ * browsers then inflate them.
+ */
 async function make(events: string, address: string): Promise<Made> {
-  const parts = [
-    path.join(enginePackage, "package.json"),
-    emptyCluster,
-    standStill,
-    ...globSync("{ledger,formats}/**/*.ts").sort(),
-    events,
-    fileURLToPath(import.meta.url),
-  ];
-  const key = createHash("sha256").update(process.version);
-  for (const part of parts) key.update(await readFile(part));
-  const home = path.join(kept, key.digest("hex").slice(0, 16));
-  const folder = path.join(home, "files");
-  const list = path.join(home, "list.json");
-  const stored = await readFile(list, "utf8").catch(() => undefined);
-  const files: Files = JSON.parse(stored ?? (await makeIn(home, { list, events })));
-  return { folder, files: withAddresses(files, address) };
-}
-
-/** Writes the files, and the list of them last: where that is, all is there. Answers with its text. */
-async function makeIn(
-  home: string,
-  { list, events }: { readonly list: string; readonly events: string },
-): Promise<string> {
-  const folder = path.join(home, "files");
-  await mkdir(folder, { recursive: true });
-  const engine = await packed(folder, "engine.wasm", await engineFile("pglite.wasm"));
-  const bundle = await packed(folder, "engine.data", await engineFile("pglite.data"));
+  const contents = new Map<string, Buffer>();
+  const packed = async (kind: string, bytes: Buffer): Promise<DatabaseFile> => {
+    const digest = createHash("sha256").update(bytes).digest("hex");
+    const small = await cached(["gzip", digest], () => promisify(gzip)(bytes, { level: 9 }));
+    const name = `${kind}-${digest.slice(0, 12)}.packed`;
+    contents.set(name, small);
+    return { address: `${address}${name}`, bytes: small.length, inflated: bytes.length };
+  };
   const cluster = await printedBy([emptyCluster]);
-  const image = await packed(folder, "cluster.tar", cluster);
-  const told = await printedBy(["--import", standStill, ledgerCluster, events], cluster);
-  const ledger = await packed(folder, "ledger.tar", told);
-  const files: Files = { engine, bundle, image, ledger };
-  const text = JSON.stringify(files);
-  await writeFile(`${list}.new`, text);
-  await rename(`${list}.new`, list);
-  return text;
+  const sources = [events, standStill, ...globSync("{ledger,formats}/**/*.ts").sort()];
+  const [engine, bundle, image, ledger] = await Promise.all([
+    engineFile("pglite.wasm").then((bytes) => packed("engine.wasm", bytes)),
+    engineFile("pglite.data").then((bytes) => packed("engine.data", bytes)),
+    packed("cluster.tar", cluster),
+    cached([cluster, ...sources.map((name) => readFileSync(name))], () =>
+      printedBy(["--liftoff-only", "--import", standStill, ledgerCluster, events], cluster),
+    ).then((bytes) => packed("ledger.tar", bytes)),
+  ]);
+  return { files: { engine, bundle, image, ledger }, contents };
 }
 
 function engineFile(name: string): Promise<Buffer> {
@@ -114,23 +104,6 @@ async function printedBy(program: readonly string[], given: Buffer = Buffer.of()
   });
   running.child.stdin?.end(given);
   return (await running).stdout;
-}
-
-/**
- * Writes a gzipped file, named after its content, since another processor may pack it into other bytes. The
- * name avoids `.gz`: some hosts declare such files as encoded, and browsers then inflate them.
- */
-async function packed(folder: string, name: string, bytes: Buffer): Promise<DatabaseFile> {
-  const small = await promisify(gzip)(bytes, { level: 9 });
-  const digest = createHash("sha256").update(bytes).digest("hex").slice(0, 12);
-  const address = `${name}-${digest}.packed`;
-  await writeFile(path.join(folder, address), small);
-  return { address, bytes: small.length, inflated: bytes.length };
-}
-
-function withAddresses({ engine, bundle, image, ledger }: Files, start: string): Files {
-  const at = (file: DatabaseFile) => ({ ...file, address: `${start}${file.address}` });
-  return { engine: at(engine), bundle: at(bundle), image: at(image), ledger: at(ledger) };
 }
 
 /** Provides the module `receipts:database-files`. */
@@ -161,14 +134,14 @@ function withoutOwnFiles(): Plugin {
 }
 
 /** Serves the files during `astro dev`. */
-function servedFrom(folder: string, base: string): Plugin {
+function servedFrom(contents: Contents, base: string): Plugin {
   const start = `${base.replace(/\/*$/, "/")}database/`;
   return {
     name: "database-files-in-dev",
     configureServer: ({ middlewares }) => {
-      middlewares.use(async (request, response, next) => {
+      middlewares.use((request, response, next) => {
         const name = request.url?.startsWith(start) ? path.basename(request.url) : undefined;
-        const bytes = name && (await readFile(path.join(folder, name)).catch(() => undefined));
+        const bytes = name && contents.get(name);
         if (bytes) response.end(bytes);
         else next();
       });
