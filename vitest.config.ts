@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import path from "node:path";
-import { defineConfig, type Plugin } from "vitest/config";
+import { defineConfig } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
 
 /** The files that take longest, the longest first. */
@@ -52,35 +52,22 @@ class LongestFirst extends BaseSequencer {
  */
 const patience = 600_000;
 
-/**
- * Gives the ledger's tests the cluster that bundles of it start from: to make one takes longer than most of
- * what is tested on it.
- */
-const emptyCluster: Plugin = {
-  name: "empty-cluster",
-  enforce: "pre",
-  load: (id) =>
-    id.endsWith("/ledger/store/empty-cluster.ts")
-      ? `import { execFile } from "node:child_process";
-        import { promisify } from "node:util";
-        const made = promisify(execFile)(
-          process.execPath,
-          ["scripts/programs/print-empty-cluster.ts"],
-          { encoding: "buffer", env: { TZ: "UTC" }, maxBuffer: 2 ** 26 },
-        );
-        export const emptyCluster = async () => new Blob([(await made).stdout]);`
-      : undefined,
-};
+/** Files that replace a module, which takes Vite. */
+const throughVite = ["solver/bosatsu/package-interface.test.ts"];
 
-// Everything runs in Node; browser tests drive a real Chromium by themselves. Tests of what has no state
-// share a process, which starts once and loads each module once; the others have one a file. One file at
-// a time for each core: the runner keeps one core for itself unless told, and most files wait for others.
+// Everything runs in Node; browser tests drive real browsers by themselves. Files share one process for each
+// core, so a test puts back what it changes of its process. Node loads the sources itself, as it does for
+// users: Vite makes each import a getter, which slows the solver down.
 export default defineConfig({
-  plugins: [emptyCluster],
   test: {
     environment: "node",
-    // Code of WebAssembly that runs quicker takes longer to compile than a test runs.
-    execArgv: ["--liftoff-only"],
+    // Optimised WebAssembly takes longer to compile than a test runs.
+    execArgv: [
+      "--liftoff-only",
+      "--min-semi-space-size=32",
+      "--import=./tests/with-empty-cluster.ts",
+    ],
+    isolate: false,
     testTimeout: patience,
     hookTimeout: patience,
     expect: { poll: { timeout: patience / 5 } },
@@ -90,15 +77,15 @@ export default defineConfig({
       {
         extends: true,
         test: {
-          name: "stateless",
-          include: ["{astro,command-line,disk,editors,formats,solver,site}/**/*.test.ts"],
-          isolate: false,
+          name: "node",
+          include: [
+            "{astro,bench,command-line,disk,editors,engine,formats,ledger,scripts,site,solver,tests}/**/*.test.ts",
+          ],
+          exclude: ["**/node_modules/**", ...throughVite],
+          experimental: { viteModuleRunner: false, nodeLoader: false },
         },
       },
-      {
-        extends: true,
-        test: { name: "whole", include: ["{engine,ledger,scripts,tests,bench}/**/*.test.ts"] },
-      },
+      { extends: true, test: { name: "vite", include: throughVite } },
     ],
   },
 });

@@ -25,6 +25,7 @@ export async function siteOf(ids: readonly string[]): Promise<LighterSite> {
   const kept = new Set(manifest.runs.flatMap(({ materials }) => materials.map(({ name }) => name)));
   const others = runs.map(({ id }) => id).filter((id) => !ids.includes(id));
   const isGone = (name: string) =>
+    isUnvisited(name) ||
     others.some((id) => name.startsWith(`artifacts/${id}/`)) ||
     (name.startsWith("sources/") && !kept.has(name.slice("sources/".length)));
 
@@ -37,19 +38,26 @@ export async function siteOf(ids: readonly string[]): Promise<LighterSite> {
   }
   const execution = executionSchema.parse(JSON.parse(textOf("execution.json")));
   const files = await Promise.all(
-    execution.files.map(async (file) => {
-      const text = texts.get(file.name);
-      if (text === undefined) return file;
-      return {
-        name: file.name,
-        digest: { sha256: await sha256OfText(text) },
-        bytes: Buffer.byteLength(text),
-      };
-    }),
+    execution.files
+      .filter(({ name }) => !isGone(name))
+      .map(async (file) => {
+        const text = texts.get(file.name);
+        if (text === undefined) return file;
+        return {
+          name: file.name,
+          digest: { sha256: await sha256OfText(text) },
+          bytes: Buffer.byteLength(text),
+        };
+      }),
   );
   const told = { ...execution, manifest: { sha256: digest }, files };
   texts.set("execution.json", encodeExecution(told));
   return { manifest, ...laidOut(texts, isGone) };
+}
+
+/** Tells whether a file belongs to the hundreds of pages and downloads that the audit page does not need. */
+function isUnvisited(name: string): boolean {
+  return /^(?:(?:en|ja)\/(?:runs|sources|library)|cards|archives|programs)\//.test(name);
 }
 
 function textOf(name: string): string {

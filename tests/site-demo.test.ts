@@ -1,6 +1,6 @@
 import type { BrowserContext, Locator, Page } from "playwright-core";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
-import { objections, readWithAxe } from "../scripts/pages/axe.ts";
+import { objectionsInBothColours } from "../scripts/pages/axe.ts";
 import { encodeFragment } from "../site/islands/workbench/fragment.ts";
 import { openedSite } from "./opened-site.ts";
 
@@ -248,18 +248,13 @@ describe("the editor", () => {
     expect(await results().textContent()).toContain("batch-sample.json:");
   });
 
-  test.each(["light", "dark"] as const)(
-    "has nothing that axe objects to in %s colours",
-    async (colorScheme) => {
-      await page.emulateMedia({ colorScheme });
-      await open("", "ja");
-      await button("credit-twice").press("Enter");
-      await said("inconclusive");
-      await bench().locator(".marked-line").waitFor();
-      const report = await readWithAxe(page, { within: ["admission-workbench"] });
-      expect(objections(report)).toEqual([]);
-    },
-  );
+  test("has nothing that axe objects to, in either colours", async () => {
+    await open("", "ja");
+    await button("credit-twice").press("Enter");
+    await said("inconclusive");
+    await bench().locator(".marked-line").waitFor();
+    expect(await objectionsInBothColours(page, { within: ["admission-workbench"] })).toEqual([]);
+  });
 });
 
 describe("the solver", () => {

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import type { Locator, Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { objections, readWithAxe } from "../scripts/pages/axe.ts";
+import { objectionsInBothColours } from "../scripts/pages/axe.ts";
 import { walk } from "./keyboard-walk.ts";
 import { openedSite } from "./opened-site.ts";
 
@@ -365,14 +365,13 @@ test("a run that does not end can be stopped", async () => {
   await page.context().close();
 });
 
-test.each(["light", "dark"] as const)("nothing for axe to say, %s", async (colorScheme) => {
+test("nothing for axe to say, in either colours", async () => {
   const page = await open("en", { fragment: "#schedule-interleaving-overtaking:4" });
-  await page.emulateMedia({ colorScheme });
   await page.locator("button.edit").press("Enter");
   await page.locator("interleave-here .cm-content").waitFor();
   // The rest of the page is tested with all others.
   const within = ["#schedule-interleaving-overtaking", "interleave-here", "schedule-in-tab"];
-  expect(objections(await readWithAxe(page, { within }))).toEqual([]);
+  expect(await objectionsInBothColours(page, { within })).toEqual([]);
   await page.context().close();
 });
 

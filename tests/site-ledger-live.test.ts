@@ -1,6 +1,6 @@
 import type { BrowserContext, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from "vitest";
-import { objections, readWithAxe } from "../scripts/pages/axe.ts";
+import { objectionsInBothColours } from "../scripts/pages/axe.ts";
 import { builtBytes, builtFiles } from "./built-site.ts";
 import { walk } from "./keyboard-walk.ts";
 import { openedSite } from "./opened-site.ts";
@@ -322,11 +322,7 @@ describe("an open ledger", () => {
   });
 
   test("has nothing that axe objects to, in both colours, and fits a phone", async () => {
-    for (const colorScheme of ["light", "dark"] as const) {
-      await page.emulateMedia({ colorScheme });
-      const report = await readWithAxe(page, { within: ["ledger-live"] });
-      expect(objections(report), colorScheme).toEqual([]);
-    }
+    expect(await objectionsInBothColours(page, { within: ["ledger-live"] })).toEqual([]);
     for (const width of [320, 390]) {
       await page.setViewportSize({ width, height: 800 });
       const excess = await page.evaluate(

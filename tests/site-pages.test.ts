@@ -1,6 +1,6 @@
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { colourRules, objections, readWithAxe } from "../scripts/pages/axe.ts";
+import { objectionsInBothColours } from "../scripts/pages/axe.ts";
 import type { MadePage } from "../scripts/pages/made-pages.ts";
 import { lastingPages } from "./built-site.ts";
 import { openedSite } from "./opened-site.ts";
@@ -45,10 +45,19 @@ describe("axe", () => {
 
   test.each(kinds)("objects to nothing on %s /%s, in either colours", async (_, path) => {
     await page.goto(site.address(path));
-    await page.emulateMedia({ colorScheme: "light" });
-    expect(objections(await readWithAxe(page))).toEqual([]);
-    await page.emulateMedia({ colorScheme: "dark" });
-    expect(objections(await readWithAxe(page, { rules: colourRules }))).toEqual([]);
+    expect(await objectionsInBothColours(page)).toEqual([]);
+  });
+
+  test("objects to planted faults, also to one in dark colours alone", async () => {
+    await page.goto(site.address("en/nowhere/"));
+    await page.locator("h1").evaluate((title) => {
+      title.style.color = "#222";
+      title.after(document.createElement("button"));
+    });
+    expect(await objectionsInBothColours(page, { within: ["main"] })).toEqual([
+      "button-name: <button></button>",
+      expect.stringMatching(/^dark: color-contrast: <h1/),
+    ]);
   });
 });
 

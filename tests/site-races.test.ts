@@ -1,6 +1,6 @@
 import type { BrowserContextOptions, Locator, Page } from "playwright-core";
 import { describe, expect, test } from "vitest";
-import { objections, readWithAxe } from "../scripts/pages/axe.ts";
+import { objectionsInBothColours } from "../scripts/pages/axe.ts";
 import { builtBytes } from "./built-site.ts";
 import { walk } from "./keyboard-walk.ts";
 import { openedSite } from "./opened-site.ts";
@@ -223,19 +223,16 @@ test("without scripts the clearest order stands there, finished, and nothing can
   await page.context().close();
 });
 
-test.each(["light", "dark"] as const)(
-  "nothing for axe to say of a played race, %s",
-  async (colorScheme) => {
-    const page = await open("en/demos/races/", { colorScheme });
-    const { does, boxes } = raceIn(page, "transfer");
-    await does("clearest").press("Enter");
-    await expect.poll(() => boxes.count()).toBeGreaterThan(0);
-    await raceIn(page, "last-ticket").does("go 0").press("Enter");
-    await expect.poll(() => raceIn(page, "last-ticket").boxes.count()).toBe(1);
-    expect(objections(await readWithAxe(page, { within: [".race"] }))).toEqual([]);
-    await page.context().close();
-  },
-);
+test("nothing for axe to say of a played race, in either colours", async () => {
+  const page = await open("en/demos/races/");
+  const { does, boxes } = raceIn(page, "transfer");
+  await does("clearest").press("Enter");
+  await expect.poll(() => boxes.count()).toBeGreaterThan(0);
+  await raceIn(page, "last-ticket").does("go 0").press("Enter");
+  await expect.poll(() => raceIn(page, "last-ticket").boxes.count()).toBe(1);
+  expect(await objectionsInBothColours(page, { within: [".race"] })).toEqual([]);
+  await page.context().close();
+});
 
 test("no policy was violated, and no script failed", () => {
   expect(complaints).toEqual([]);

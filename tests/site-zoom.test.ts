@@ -23,9 +23,28 @@ const sizes = [
 /** Every other one in Japanese: the templates are the same, and so is the style sheet. */
 const shown = pageKinds.map((path, at) => (at % 2 === 0 ? path : path.replace("en/", "ja/")));
 
-describe("large letters", () => {
-  test.each(shown)("leave nothing cut on /%s", async (path) => {
+describe.each(shown)("/%s", (path) => {
+  beforeAll(async () => {
+    await page.setViewportSize({ width: 1280, height: 900 });
     await page.goto(site.address(path));
+  });
+
+  // This one comes first: the others open what is folded.
+  test("a receipt lies on nothing else, and is a line on a phone", async () => {
+    expect(await page.evaluate(overlappingReceipts)).toEqual([]);
+    await page.setViewportSize({ width: 390, height: 844 });
+    const heights = await page
+      .locator(".prose > .receipt summary")
+      .evaluateAll((found) => found.map((it) => it.getBoundingClientRect().height));
+    expect(heights.filter((height) => height > 40)).toEqual([]);
+  });
+
+  test("a finger can hit every control", async () => {
+    await page.setViewportSize({ width: 360, height: 760 });
+    expect(objections(await readWithAxe(page, { rules: ["target-size"] }))).toEqual([]);
+  });
+
+  test("large letters leave nothing cut", async () => {
     // Folded parts count too: a reader opens them.
     await page.evaluate(() => {
       for (const it of document.querySelectorAll("details")) it.open = true;
@@ -42,27 +61,7 @@ describe("large letters", () => {
   });
 });
 
-test.each(shown)("a finger can hit what is to be hit on /%s", async (path) => {
-  await page.goto(site.address(path));
-  await page.setViewportSize({ width: 360, height: 760 });
-  expect(objections(await readWithAxe(page, { rules: ["target-size"] }))).toEqual([]);
-});
-
-test.each(shown)(
-  "a receipt lies on nothing else, and is a line on a phone, on /%s",
-  async (path) => {
-    await page.goto(site.address(path));
-    await page.setViewportSize({ width: 1280, height: 900 });
-    expect(await page.evaluate(overlappingReceipts)).toEqual([]);
-    await page.setViewportSize({ width: 390, height: 844 });
-    const heights = await page
-      .locator(".prose > .receipt summary")
-      .evaluateAll((found) => found.map((it) => it.getBoundingClientRect().height));
-    expect(heights.filter((height) => height > 40)).toEqual([]);
-  },
-);
-
-/** Receipts whose box shares a part of the page with that of a neighbour. */
+/** Returns the receipts whose box shares a part of the page with that of a neighbour. */
 function overlappingReceipts(): readonly string[] {
   const parts = [...document.querySelectorAll(".prose > *")].filter((it) => it.checkVisibility());
   return parts.flatMap((receipt) => {
