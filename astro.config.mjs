@@ -1,7 +1,7 @@
 import { unified } from "@astrojs/markdown-remark";
 import mdx from "@astrojs/mdx";
 import sitemap from "@astrojs/sitemap";
-import { defineConfig } from "astro/config";
+import { defineConfig, passthroughImageService } from "astro/config";
 import remarkCjkFriendly from "remark-cjk-friendly";
 import { contentSecurityPolicy } from "./site/build/content-security-policy.ts";
 import { databaseFiles } from "./site/build/database/database-files.ts";
@@ -71,6 +71,8 @@ export default defineConfig({
       wrap: null,
     },
   },
+  // Images are published unchanged. To convert them, remove the workspace scripts/dependencies/sharp too.
+  image: { service: passthroughImageService() },
   build: { inlineStylesheets: "never" },
   devToolbar: { enabled: false },
   vite: { plugins: forBrowsers(), worker: { format: "es", plugins: forBrowsers } },
