@@ -23,7 +23,6 @@ import { canPublish, explanation, reportToWorkflow, tally } from "receipts/runs/
 import { type Rerun, rerunAll, writeAll } from "receipts/runs/rerun-all.ts";
 import { joinShards } from "receipts/runs/shards.ts";
 import { complain, say } from "receipts/terminal.ts";
-import { accessibilityReport } from "./pages/accessibility-report.ts";
 import { checkSite, type SiteProblem } from "./pages/check-site.ts";
 import { type KeptFiles, keepFiles } from "./pages/kept-files.ts";
 import { madePages } from "./pages/made-pages.ts";
@@ -200,6 +199,7 @@ async function writeForPages(texts: Readonly<Record<string, string>>): Promise<v
 
 /** Publishes what axe says of the pages, before the digests are taken. Returns what it objects to. */
 async function writeEvidence(folder: string): Promise<number> {
+  const { accessibilityReport } = await import("./pages/accessibility-report.ts");
   const report = await accessibilityReport(folder);
   await publishEvidence(folder, "accessibility.json", report);
   const objections = report.pages.flatMap(({ page, violations }) =>

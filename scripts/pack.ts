@@ -1,4 +1,4 @@
-import { writeFile } from "node:fs/promises";
+import { mkdir, writeFile } from "node:fs/promises";
 import { parseArgs } from "node:util";
 import { say } from "receipts/terminal.ts";
 import { astroPackage } from "./pack/astro-package.ts";
@@ -22,6 +22,7 @@ const { values } = parseArgs({
 if (values.help) {
   say(usage);
 } else {
+  await mkdir(inRoot("build", "packages"), { recursive: true });
   for (const program of ["yichus", "evenly"] as const) {
     const { version, bytes } = await programPackage(program);
     const name = `${program}-${version}.tgz`;

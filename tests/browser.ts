@@ -35,6 +35,7 @@ export async function openBrowser(more: readonly string[] = []): Promise<Browser
       "--disable-background-networking",
       "--disable-component-update",
       "--disable-sync",
+      "--disable-smooth-scrolling",
       // One process draws all pages of the site: to start one for each took longer than to draw it.
       "--process-per-site",
       ...more,

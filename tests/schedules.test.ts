@@ -9,7 +9,7 @@ import { databaseOf, type ScenarioDatabase } from "@receipts/formats/scenario.ts
 import { afterAll, describe, expect, test } from "vitest";
 import { migrationSources } from "../ledger/migrations/sources.ts";
 import { connectorTo } from "../ledger/schedules/connect.ts";
-import { type Execution, executeSchedule } from "../ledger/schedules/execute-schedule.ts";
+import { type Connection, type Execution, executeSchedule } from "../ledger/schedules/execute-schedule.ts";
 import { openOneConnection } from "../ledger/schedules/one-connection.ts";
 import { migrate } from "../ledger/store/migrate.ts";
 import { openPostgres } from "../ledger/store/postgres.ts";
@@ -29,7 +29,9 @@ const [installation] = await installations();
 if (installation === undefined) throw new Error("this machine has no PostgreSQL");
 const server = await startServer(installation);
 const database = await openPostgres(server.url());
+const idle: Connection[] = [];
 afterAll(async () => {
+  await Promise.all(idle.map(({ close }) => close()));
   await database.close();
   await server.stop();
 });
@@ -63,6 +65,17 @@ function* interleavings(model: Model, order: readonly number[] = []): Generator<
   if (!goesOn) yield order;
 }
 
+/** Lends a connection, and resets it when it comes back: to open one takes longer than most schedules. */
+async function borrow(): Promise<Connection> {
+  const connection = idle.pop() ?? (await connectorTo(server.url())());
+  const close = async () => {
+    await connection.run("rollback");
+    await connection.run("discard all");
+    idle.push(connection);
+  };
+  return { ...connection, close };
+}
+
 let places = 0;
 
 function execute(
@@ -70,7 +83,7 @@ function execute(
   steps: readonly InterleavingStep[],
 ): Promise<Execution> {
   places += 1;
-  return executeSchedule(connectorTo(server.url()), statements, steps, `schedule_${places}`);
+  return executeSchedule(borrow, statements, steps, `schedule_${places}`);
 }
 
 const all = [

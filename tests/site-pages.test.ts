@@ -80,7 +80,6 @@ function visited(): readonly MadePage[] {
   );
 }
 
-/** The last one is what the next page is loaded at: a phone's. */
 const widths = [1280, 390, 320];
 
 describe("every page", () => {
@@ -96,6 +95,15 @@ describe("every page", () => {
       const unseen = new CSSStyleSheet();
       unseen.replaceSync(":root, :root * { visibility: hidden !important }");
       document.adoptedStyleSheets = [unseen];
+      // Most of the site is files in boxes. The inside of one that scrolls, and whose width does not depend on
+      // what it holds, cannot widen the page, and is not laid out.
+      addEventListener("DOMContentLoaded", () => {
+        const closed = [...document.querySelectorAll<HTMLElement>(".tree, pre")].filter((box) => {
+          const { contain, overflowX } = getComputedStyle(box);
+          return contain === "inline-size" && overflowX === "auto";
+        });
+        for (const box of closed) box.style.contentVisibility = "hidden";
+      });
     });
     const page = await context.newPage();
     page.on("console", (message) => {
@@ -105,9 +113,10 @@ describe("every page", () => {
     page.on("request", (request) => {
       if (!request.url().startsWith(site.origin)) complaints.push(`asks for ${request.url()}`);
     });
-    for (const { address: path } of visited()) {
+    for (const [at, { address: path }] of visited().entries()) {
       await page.goto(site.origin + path);
-      for (const width of widths) {
+      // Each page begins at the width at which the one before ended.
+      for (const width of at % 2 === 0 ? widths : widths.toReversed()) {
         const excess = await excessAt(page, width);
         if (excess > 0) wide.get(width)?.push(`${path} by ${excess}`);
       }

@@ -1,12 +1,10 @@
 import { execFile } from "node:child_process";
-import { createHash } from "node:crypto";
-import { globSync } from "node:fs";
-import { mkdir, readFile, rename, rm, writeFile } from "node:fs/promises";
+import { mkdir, readFile, rm } from "node:fs/promises";
 import path from "node:path";
 import { promisify } from "node:util";
 import type { programsTakenHome } from "@receipts/formats/take-home.ts";
-import { generateDtsBundle } from "dts-bundle-generator";
 import * as z from "zod";
+import { cached, sources } from "../cache.ts";
 import { inRoot } from "../paths.ts";
 import { bundleProgram, librariesOf } from "../programs/bundle.ts";
 import { archiveOf } from "./archive.ts";
@@ -52,19 +50,7 @@ const madeFrom = [
  */
 export async function programPackage(program: Program): Promise<ProgramPackage> {
   const { version } = await manifestOf(program);
-  const key = createHash("sha256").update(process.version);
-  const isTest = (name: string) => /(?:^|\/)node_modules$|\.test\.ts$/.test(name);
-  for (const name of globSync(madeFrom, { cwd: inRoot(), exclude: isTest }).sort()) {
-    key.update(`${name}\n`).update(await readFile(inRoot(name)));
-  }
-  const home = inRoot("node_modules", ".cache", "receipts-packages");
-  const file = path.join(home, `${program}-${key.digest("hex").slice(0, 16)}.tgz`);
-  const stored = await readFile(file).catch(() => undefined);
-  if (stored !== undefined) return { version, bytes: stored };
-  const bytes = await makePackage(program);
-  await mkdir(home, { recursive: true });
-  await writeFile(`${file}.${process.pid}`, bytes);
-  await rename(`${file}.${process.pid}`, file);
+  const bytes = await cached([program, ...sources(...madeFrom)], () => makePackage(program));
   return { version, bytes };
 }
 
@@ -96,7 +82,7 @@ async function makePackage(program: Program): Promise<Buffer> {
     ["package.json", Buffer.from(`${JSON.stringify(written, null, 2)}\n`)],
     ["THIRD-PARTY.txt", Buffer.from(thirdPartyNotice(inputs))],
     [`man/${program}.1`, Buffer.from(manual.stdout)],
-    ...typesOf(program),
+    ...(await typesOf(program)),
     ["LICENSE", await readFile(inRoot("LICENSE"))],
     ["README.md", await readFile(inRoot(folder, "PACKAGE.md"))],
     ...(await filesIn(path.join(target, "bin"), "bin")),
@@ -126,7 +112,9 @@ function exportsOf(program: Program): object {
 }
 
 /** Returns one self-contained declaration file for each module. */
-function typesOf(program: Program): readonly (readonly [string, Buffer])[] {
+async function typesOf(program: Program): Promise<readonly (readonly [string, Buffer])[]> {
+  // It loads the compiler, which a build with cached packages does not need.
+  const { generateDtsBundle } = await import("dts-bundle-generator");
   const modules = Object.entries(librariesOf(program));
   const output = { noBanner: true };
   const types = generateDtsBundle(

@@ -4,9 +4,11 @@ import { inRoot } from "../paths.ts";
 /** Renders the pages with Astro into `out`. Returns its exit status. */
 export function renderSite(out: string): Promise<number> {
   const astro = inRoot("node_modules", "astro", "bin", "astro.mjs");
-  const child = spawn(process.execPath, [astro, "build", "--silent", "--outDir", out], {
+  // Pages are short-lived text: a larger young generation collects it less often.
+  const args = ["--min-semi-space-size=64", astro, "build", "--silent", "--outDir", out];
+  const child = spawn(process.execPath, args, {
     cwd: inRoot(),
-    env: { ...process.env, ASTRO_TELEMETRY_DISABLED: "1" },
+    env: { NODE_COMPILE_CACHE: inRoot("build", "compile-cache"), ...process.env, ASTRO_TELEMETRY_DISABLED: "1" },
     stdio: ["ignore", "inherit", "inherit"],
   });
   return new Promise((resolve, reject) => {

@@ -6,6 +6,7 @@ import { basename, dirname, join } from "node:path";
 import { promisify } from "node:util";
 import { writeWhole } from "@receipts/disk/write.ts";
 import { type BuildOptions, build, type Plugin } from "esbuild";
+import { cached, sources } from "../cache.ts";
 import { inRoot, root } from "../paths.ts";
 
 /** The programs that a manifest row may name, each with what it must find at run time. */
@@ -67,9 +68,13 @@ const libraryInterfaces: Plugin = {
   setup: ({ onLoad }) => {
     onLoad({ filter: /solver[\\/]bosatsu[\\/]library[\\/]interfaces\.ts$/ }, async () => {
       const args = [inRoot("solver", "print-interfaces.ts")];
-      const { stdout } = await promisify(execFile)(process.execPath, args, { maxBuffer: 2 ** 26 });
+      const inputs = sources("solver/print-interfaces.ts", "{solver/bosatsu,formats}/**/*.ts");
+      const printed = await cached(inputs, async () => {
+        const options = { encoding: "buffer", maxBuffer: 2 ** 26 } as const;
+        return (await promisify(execFile)(process.execPath, args, options)).stdout;
+      });
       // Getters keep the texts that a command never reads out of its cached bytecode.
-      const getters = Object.entries(JSON.parse(stdout)).map(
+      const getters = Object.entries(JSON.parse(printed.toString())).map(
         ([name, text]) => `get ${JSON.stringify(name)}() { return ${JSON.stringify(text)}; }`,
       );
       return { contents: `export const libraryInterfaces = {${getters.join()}};`, loader: "js" };
