@@ -1,3 +1,5 @@
+import { execFileSync } from "node:child_process";
+
 /** Some kernels count a thread's time in steps of several milliseconds: a few steps say nothing. */
 const stepsMs = 40;
 
@@ -21,7 +23,18 @@ export async function clockTime(work: () => unknown): Promise<number> {
   return performance.now() - start;
 }
 
-/** That clock moves in steps of some milliseconds, so what is shorter is repeated within its turn. */
+/** Returns the user and system milliseconds of a command and its children, which Node cannot measure itself. */
+export function processorTime(command: readonly string[], cwd: string): number {
+  const script = 'TIMEFORMAT="%3U %3S"; { time "$@" >/dev/null 2>&3; } 3>&2 2>&1';
+  const printed = execFileSync("bash", ["-c", script, "bash", ...command], {
+    cwd,
+    encoding: "utf8",
+  });
+  // Seconds with three decimals are milliseconds without the separator, in any locale.
+  return printed.split(" ").reduce((sum, time) => sum + Number(time.replace(/\D/g, "")), 0);
+}
+
+/** A thread's time moves in steps of some milliseconds, so what is shorter is repeated within its turn. */
 const turnLeastMs = 60;
 
 /**

@@ -1,7 +1,7 @@
-import { execFileSync } from "node:child_process";
 import { inRoot } from "../../scripts/paths.ts";
 import { bundlePrograms } from "../../scripts/programs/bundle.ts";
 import type { Found, Part, Sample } from "../harness/part.ts";
+import { processorTime } from "../harness/timing.ts";
 
 const besideNode = {
   unit: "ms",
@@ -61,15 +61,4 @@ function samplesOf(command: readonly string[], cwd: string, rounds: number): rea
     value: processorTime(command, cwd),
     reference: processorTime([process.execPath, "-e", "0"], cwd),
   }));
-}
-
-/** Returns the user and system milliseconds of a command and its children, which Node cannot measure itself. */
-function processorTime(command: readonly string[], cwd: string): number {
-  const script = 'TIMEFORMAT="%3U %3S"; { time "$@" >/dev/null 2>&3; } 3>&2 2>&1';
-  const printed = execFileSync("bash", ["-c", script, "bash", ...command], {
-    cwd,
-    encoding: "utf8",
-  });
-  // Seconds with three decimals are milliseconds without the separator, in any locale.
-  return printed.split(" ").reduce((sum, time) => sum + Number(time.replace(/\D/g, "")), 0);
 }

@@ -8,7 +8,7 @@ import { inRoot } from "../../scripts/paths.ts";
 import { bundlePrograms } from "../../scripts/programs/bundle.ts";
 import { asProgram } from "../../scripts/programs/provided.ts";
 import { type Found, type Part, paired, type Sample } from "../harness/part.ts";
-import { clockTime, inTurnsByClock } from "../harness/timing.ts";
+import { inTurnsByClock, processorTime } from "../harness/timing.ts";
 
 const sampleRun = "admission/escrow";
 
@@ -42,28 +42,31 @@ export const overheadPart: Part = {
 export const passesPart: Part = {
   name: "passes",
   slow: true,
-  roundsMax: 1,
+  roundsMax: 3,
   figures: [
     {
       id: "manifest/all-once",
-      title: { en: "`npm run rerun`: every row once", ja: "`npm run rerun`：全行を一度" },
+      title: {
+        en: "`npm run rerun`: every row once, processor time",
+        ja: "`npm run rerun`：全行を一度（CPU 時間）",
+      },
       unit: "s",
       better: "less",
       reference: {
         en: "as many Nodes that do nothing, started one after the other",
         ja: "何もしない Node を同じ数だけ順に起動",
       },
-      target: { of: "value", limit: 25 },
+      target: { of: "value", limit: 85 },
     },
   ],
   async measure(rounds): Promise<Found> {
     const { manifest } = await readManifest();
-    const nothing = await inTurnsByClock([() => node("-e", "0")], 10);
-    const empty = (nothing[0] ?? []).reduce((sum, ms) => sum + ms, 0) / 10_000;
+    const seconds = (...args: readonly string[]) =>
+      processorTime([process.execPath, ...args], inRoot()) / 1000;
     const samples: Sample[] = [];
     for (let round = 0; round < rounds; round += 1) {
-      const value = (await clockTime(() => node(inRoot("scripts/rerun.ts")))) / 1000;
-      samples.push({ value, reference: manifest.runs.length * empty });
+      const reference = manifest.runs.reduce((sum) => sum + seconds("-e", "0"), 0);
+      samples.push({ value: seconds("scripts/rerun.ts"), reference });
     }
     return { figures: { "manifest/all-once": samples } };
   },
@@ -92,10 +95,4 @@ function running({ run, program }: Row): void {
   const args = [...forShortRuns, program, ...run.command.slice(1), ...elsewhere];
   const { status } = spawnSync(process.execPath, args, { cwd: inRoot(run.directory) });
   if (status !== run.exitCode) throw new Error(`${run.id} ended with ${status}`);
-}
-
-/** Throws with what it said when it does not end well. */
-function node(...args: readonly string[]): void {
-  const { status, stdout, stderr } = spawnSync(process.execPath, args, { encoding: "utf8" });
-  if (status !== 0) throw new Error(`${args.join(" ")}: ${stdout}${stderr}`);
 }

@@ -4,7 +4,7 @@ import { openBrowser } from "../../tests/browser.ts";
 import { serveSite } from "../../tests/static-server.ts";
 import { type Found, Missing, type Part, type Sample } from "../harness/part.ts";
 import { clockTime } from "../harness/timing.ts";
-import { builtCopy } from "./copy.ts";
+import { builtSite } from "./copy.ts";
 
 /** The live ledger: what a reader waits from the press until PostgreSQL in the tab has answered. */
 export const openingPart: Part = {
@@ -30,7 +30,7 @@ export const openingPart: Part = {
   async measure(rounds): Promise<Found> {
     const [installation] = await installations();
     if (installation === undefined) throw new Missing("no-server");
-    const { site } = await builtCopy();
+    const site = builtSite();
     const browser = await openBrowser().catch(() => {
       throw new Missing("no-browser");
     });

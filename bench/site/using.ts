@@ -2,7 +2,7 @@ import type { Browser, Page } from "playwright-core";
 import { openBrowser } from "../../tests/browser.ts";
 import { serveSite } from "../../tests/static-server.ts";
 import { type Found, Missing, type Part, type Sample } from "../harness/part.ts";
-import { builtCopy } from "./copy.ts";
+import { builtSite } from "./copy.ts";
 
 /** A press that comes soon after another finds everything loaded. */
 const pressesPerRound = 5;
@@ -26,7 +26,7 @@ export const usingPart: Part = {
     },
   ],
   async measure(rounds): Promise<Found> {
-    const { site } = await builtCopy();
+    const site = builtSite();
     const browser = await openBrowser().catch(() => {
       throw new Missing("no-browser");
     });

@@ -3,7 +3,7 @@ import path from "node:path";
 import { madeFiles, madePages } from "../../scripts/pages/made-pages.ts";
 import { weigh } from "../../scripts/pages/weights.ts";
 import type { FigurePlan, Found, Part } from "../harness/part.ts";
-import { builtCopy } from "./copy.ts";
+import { builtSite } from "./copy.ts";
 
 type Weight = FigurePlan["title"] & {
   readonly id: string;
@@ -39,7 +39,7 @@ export const weighingPart: Part = {
     target: { of: "value", limit: kilobytesMost },
   })),
   async measure(): Promise<Found> {
-    const { site } = await builtCopy();
+    const site = builtSite();
     const { pages } = weigh(site, "/", madePages(site, "/"));
     const sizeOf = (name: string) => statSync(path.join(site, name)).size;
     const all = madeFiles(site).reduce((sum, name) => sum + sizeOf(name), 0) / 1000;
