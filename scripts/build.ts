@@ -25,6 +25,7 @@ import { joinShards } from "receipts/runs/shards.ts";
 import { complain, say } from "receipts/terminal.ts";
 import { checkSite, type SiteProblem } from "./pages/check-site.ts";
 import { type KeptFiles, keepFiles } from "./pages/kept-files.ts";
+import { renderUnlessUnchanged } from "./pages/last-rendering.ts";
 import { madePages } from "./pages/made-pages.ts";
 import { ownParts } from "./pages/own-parts.ts";
 import { pageKinds } from "./pages/page-kinds.ts";
@@ -43,7 +44,7 @@ What was made is then read again: a link, an anchor or an asset that leads nowhe
 twice, a run that no page shows fails the build, with the page and what is wrong there.
 
   --out FOLDER       where the site goes instead of dist
-  --all              execute also runs of which nothing has changed, as every deploy does
+  --all              execute and render also where nothing has changed, as every deploy does
   --twice            execute each run twice in different surroundings
   --elsewhere        execute each run in other surroundings only, where it must give what was accepted in
                      plain ones; one that does not is executed in both, to tell why
@@ -111,7 +112,7 @@ async function orUnreadable(work: () => Promise<number>): Promise<number> {
 /** Runs, compares, renders, publishes: the whole path. Returns the exit status. */
 async function build(options: Options): Promise<number> {
   const { out, all, twice, elsewhere, evidence, joined } = options;
-  const reuse = !all && !twice && !elsewhere && mayReuse(process.env);
+  const reuse = !all && !twice && !elsewhere && joined === undefined && mayReuse(process.env);
   const startedOn = new Date();
   const previous =
     options.previous === undefined
@@ -145,9 +146,12 @@ async function build(options: Options): Promise<number> {
     "builders.json": encodeBuilders(builders),
     "take-home.json": JSON.stringify(takeHomeDigests(takeHome)),
   });
-  const rendered = await renderSite(out);
-  if (rendered !== 0) return rendered;
   const folder = path.resolve(inRoot(), out);
+  const render = () => renderSite(out);
+  const rendered = await (reuse
+    ? renderUnlessUnchanged({ root: inRoot(), out: folder, environment: process.env, render })
+    : render());
+  if (rendered !== 0) return rendered;
   const violations = (evidence ? await writeEvidence(folder) : 0) + (await writeWeights(folder));
   const kept = await filesKept(previous, folder);
   const { files, bytes } = await publish(out, rerun, {

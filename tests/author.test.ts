@@ -8,7 +8,7 @@ import { afterAll, describe, expect, test } from "vitest";
 import { bundleProgram } from "../scripts/programs/bundle.ts";
 import { acceptedExecution } from "./accepted-execution.ts";
 import { builtBytes } from "./built-site.ts";
-import { copyOfRepository, filesBelow, root } from "./copy-of-repository.ts";
+import { copyOfRepository, filesBelow, passedOn, root } from "./copy-of-repository.ts";
 
 // The way of somebody who adds a demo and a post, from nothing to a built site, in a checkout in another
 // folder, zone and locale than this one.
@@ -79,7 +79,7 @@ test("while it is written, its page shows each result, and the last good one pas
   cpSync(path.join(root, "artifacts"), inCopy("artifacts"), { recursive: true });
   server = spawn(process.execPath, ["scripts/dev.ts", "--port", String(port)], {
     cwd: copy.folder,
-    env: { PATH: process.env["PATH"] ?? "", NO_COLOR: "1" },
+    env: passedOn(),
   });
   server.stdout?.on("data", (part) => told.push(String(part)));
   server.stderr?.on("data", (part) => told.push(String(part)));

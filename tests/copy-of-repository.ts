@@ -78,7 +78,7 @@ export function copyOfRepository(
 }
 
 /** Returns the variables that a copy inherits: none of them changes a result. */
-function passedOn(): Readonly<Record<string, string>> {
+export function passedOn(): Readonly<Record<string, string>> {
   const { PATH = "", NODE_COMPILE_CACHE: cache } = process.env;
   return { PATH, NO_COLOR: "1", ...(cache === undefined ? {} : { NODE_COMPILE_CACHE: cache }) };
 }

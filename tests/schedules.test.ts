@@ -9,7 +9,11 @@ import { databaseOf, type ScenarioDatabase } from "@receipts/formats/scenario.ts
 import { afterAll, describe, expect, test } from "vitest";
 import { migrationSources } from "../ledger/migrations/sources.ts";
 import { connectorTo } from "../ledger/schedules/connect.ts";
-import { type Connection, type Execution, executeSchedule } from "../ledger/schedules/execute-schedule.ts";
+import {
+  type Connection,
+  type Execution,
+  executeSchedule,
+} from "../ledger/schedules/execute-schedule.ts";
 import { openOneConnection } from "../ledger/schedules/one-connection.ts";
 import { migrate } from "../ledger/store/migrate.ts";
 import { openPostgres } from "../ledger/store/postgres.ts";

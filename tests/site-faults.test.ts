@@ -2,7 +2,7 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { copyOfRepository, root } from "./copy-of-repository.ts";
+import { copyOfRepository, passedOn, root } from "./copy-of-repository.ts";
 
 // What an author gets for a slip: the place, from the server that shows the page while it is written, and
 // from a build, which stops. Each case writes one line into a copy of a real post.
@@ -128,7 +128,7 @@ test.each(kinds)("%s stops the build at its line", async (_, slip, message) => {
 function astro(...args: readonly string[]): ChildProcess {
   return spawn(process.execPath, ["node_modules/astro/bin/astro.mjs", ...args], {
     cwd: copy.folder,
-    env: { PATH: process.env["PATH"], ASTRO_TELEMETRY_DISABLED: "1", NO_COLOR: "1" },
+    env: { ...passedOn(), ASTRO_TELEMETRY_DISABLED: "1" },
   });
 }
 

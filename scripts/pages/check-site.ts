@@ -40,7 +40,10 @@ export function checkSite(
 }
 
 function referenceProblems(site: Site, file: string, page: MadePage): readonly SiteProblem[] {
+  const ids = new Set(page.ids);
   const problems = [...new Set(page.references)].flatMap((reference) => {
+    // Most references are line numbers, which lead to their own line.
+    if (/^#[\w.-]+$/.test(reference) && ids.has(reference.slice(1))) return [];
     const problem = problemWith(site, page, reference);
     return problem === undefined ? [] : [`leads to ${reference}: ${problem}`];
   });

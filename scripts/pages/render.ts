@@ -8,7 +8,11 @@ export function renderSite(out: string): Promise<number> {
   const args = ["--min-semi-space-size=64", astro, "build", "--silent", "--outDir", out];
   const child = spawn(process.execPath, args, {
     cwd: inRoot(),
-    env: { NODE_COMPILE_CACHE: inRoot("build", "compile-cache"), ...process.env, ASTRO_TELEMETRY_DISABLED: "1" },
+    env: {
+      NODE_COMPILE_CACHE: inRoot("build", "compile-cache"),
+      ...process.env,
+      ASTRO_TELEMETRY_DISABLED: "1",
+    },
     stdio: ["ignore", "inherit", "inherit"],
   });
   return new Promise((resolve, reject) => {

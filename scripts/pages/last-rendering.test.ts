@@ -1,0 +1,69 @@
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import os from "node:os";
+import path from "node:path";
+import { afterEach, beforeEach, expect, test } from "vitest";
+import { renderUnlessUnchanged } from "./last-rendering.ts";
+
+let root = "";
+beforeEach(() => {
+  root = mkdtempSync(path.join(os.tmpdir(), "rendering-"));
+  write("content/post.mdx", "a");
+});
+afterEach(() => rmSync(root, { recursive: true }));
+
+function write(name: string, text: string): void {
+  mkdirSync(path.dirname(path.join(root, name)), { recursive: true });
+  writeFileSync(path.join(root, name), text);
+}
+
+/** Builds with a renderer that writes this page, and returns the page that is there afterwards. */
+async function build(page: string, { environment = {}, meanwhile = (): number => 0 } = {}) {
+  const out = path.join(root, "out");
+  const render = async () => {
+    write("out/index.html", page);
+    return meanwhile();
+  };
+  await renderUnlessUnchanged({ root, out, environment, render });
+  return readFileSync(path.join(out, "index.html"), "utf8");
+}
+
+test.each([
+  ["content/post.mdx", "second"],
+  ["site/build/feeds.ts", "second"],
+  [".github/workflows/deploy.yml", "second"],
+  ["package-lock.json", "second"],
+  ["artifacts/a/b/result.json", "second"],
+  ["build/deploy/diff.json", "second"],
+  ["build/programs/yichus.mjs", "first"],
+  ["artifacts/reuse.json", "first"],
+  ["node_modules/.cache/a", "first"],
+  ["out/index.html", "first"],
+])("after %s is written, the site is the %s rendering", async (name, expected) => {
+  await build("first");
+  write(name, "b");
+  expect(await build("second")).toBe(expected);
+});
+
+test("another setting renders again", async () => {
+  await build("first");
+  expect(await build("second", { environment: { RECEIPTS_BASE: "/a/" } })).toBe("second");
+});
+
+test("a stray file goes, and a repository stays", async () => {
+  await build("first");
+  write("out/stray.html", "");
+  write("out/.git/HEAD", "");
+  await build("second");
+  expect(readdirSync(path.join(root, "out")).sort()).toEqual([".git", "index.html"]);
+});
+
+test("a rendering that failed, or during which a file changed, is not kept", async () => {
+  await build("failed", { meanwhile: () => 1 });
+  const meanwhile = () => {
+    write("content/post.mdx", "b");
+    return 0;
+  };
+  expect(await build("mixed", { meanwhile })).toBe("mixed");
+  write("content/post.mdx", "a");
+  expect(await build("whole")).toBe("whole");
+});
