@@ -4,7 +4,7 @@ import path from "node:path";
 import { sync } from "astro";
 import { complain } from "receipts/terminal.ts";
 import { inRoot } from "../paths.ts";
-import { compiler } from "./list.ts";
+import { compiler, oneChecker } from "./list.ts";
 import { placed, type TypedFile, typedPage } from "./typed-page.ts";
 
 // Checks the types of the site, those inside its `.astro` files too: Astro's own conversion makes each
@@ -32,7 +32,7 @@ async function faultsInTypes(): Promise<readonly string[]> {
     converted.flatMap((each) => each.files.map((file, index) => [write(file, index), file])),
   );
   writeFileSync(path.join(folder, "tsconfig.json"), JSON.stringify(configuration()));
-  const args = [inRoot(compiler), "--project", folder, "--pretty", "false"];
+  const args = [inRoot(compiler), "--project", folder, "--pretty", "false", ...oneChecker];
   const { status, stdout, stderr } = spawnSync(process.execPath, args, {
     cwd: inRoot(),
     encoding: "utf8",
