@@ -19,7 +19,7 @@ export default function receipts(options: Options = {}): AstroIntegration {
   const startedOn = new Date();
   let settings: Settings | undefined;
   let rerun: Rerun | undefined;
-  /** Comes after all other integrations, whose last files are then there. */
+  /** Runs after all other integrations, so that their files exist. */
   const publishing: AstroIntegration = {
     name: "@receipts/astro/publish",
     hooks: {
@@ -66,7 +66,7 @@ export default function receipts(options: Options = {}): AstroIntegration {
   };
 }
 
-/** Below the path of the site's choice. */
+/** Relative to the `path` option. */
 const pages = [
   ["", "./pages/runs.astro"],
   ["/audit", "./pages/audit.astro"],

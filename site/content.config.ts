@@ -20,10 +20,10 @@ const posts = defineCollection({
     /** What a reader sees below the title. */
     standfirst: z.string(),
     date,
-    /** Its place among those of one date, in the order in which they are read. */
+    /** The reading order among articles of the same date. */
     order: z.int().min(1).default(1),
     figures,
-    /** Who wrote it, as they sign; the team when nobody does. */
+    /** Default: the team. */
     authors: z.array(z.string().min(1)).min(1).optional(),
   }),
 });
@@ -40,7 +40,7 @@ const notes = defineCollection({
     kind: z.enum(["demo", "design"]),
     /** Its place in the list of its kind. */
     order: z.int().min(1),
-    /** Whether its chapters are listed first. Not where the page opens with something to move. */
+    /** Whether to show a table of contents. Turn it off on pages with an interactive opening. */
     contents: z.boolean().default(true),
   }),
 });

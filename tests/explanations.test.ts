@@ -83,7 +83,7 @@ async function said({ name, sources, batch, searchBound }: Asked): Promise<Said>
 }
 
 const all = await Promise.all([...known, ...demos].map(said));
-const [en, ja] = [admissionWords("en"), admissionWords("ja")];
+const [en, ja] = [admissionWords.en, admissionWords.ja];
 
 test.each(all)("$name: a terminal and a page say the same", ({ admission, lines }) => {
   const before = admission.operations.flatMap((each) =>

@@ -67,6 +67,17 @@ describe("the things to try behave as told", () => {
     expect(await rows(results().locator(".verdicts"))).toEqual(await rows(above));
   });
 
+  test("a batch that is generated while the editor is closed is there when it opens again", async () => {
+    await open();
+    await button("editor").click();
+    await shownLines().waitFor();
+    await button("editor").click();
+    await control("count").fill("2");
+    await button("editor").click();
+    await shownLines().waitFor();
+    expect((await shownLines().textContent())?.match(/"id"/g)).toHaveLength(2);
+  });
+
   test("a hotter account has less room left, more is deferred, and the holders are named", async () => {
     await open();
     await decide({ count: "24", hotShare: "10" });

@@ -39,7 +39,7 @@ const slips = [
   [
     "a word where a number is asked for",
     '<Figure run="admission/escrow" at="/operations/0/verdict" />',
-    'the string "admitted", which is no number',
+    'the string "admitted", not a number',
   ],
   [
     "a product left to guess",
@@ -49,7 +49,7 @@ const slips = [
   [
     "a run of another kind",
     '<Verdicts run="ledger/rebuild" />',
-    "has not exactly one product of schema yichus.admission/1",
+    "must have exactly one product of schema yichus.admission/1",
   ],
   [
     "a run that no browser can repeat",

@@ -36,7 +36,7 @@ export function fileLink(path: string): string {
   return `${settings.base}${settings.path}/${path.split("/").map(encodeURIComponent).join("/")}`;
 }
 
-/** Names what a page's author has to mend: the page, and the component as it is written there. */
+/** Returns the page and the component as its author wrote it, for error messages. */
 export function placeOf({ url }: Page, component: string, props: object): string {
   const written = Object.entries(props)
     .filter(([, value]) => ["string", "number"].includes(typeof value))

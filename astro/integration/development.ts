@@ -10,8 +10,8 @@ import type { ViteDevServer } from "vite";
 const settleMilliseconds = 150;
 
 /**
- * Runs what has changed before the first page is shown, and again whenever a file changes that a run reads; then
- * the open pages are loaded anew. A result that is not the accepted one is told here and shown with its verdict.
+ * Reruns changed runs before the first page is served and whenever an input changes, then reloads open pages.
+ * Logs each result that differs from the accepted one.
  */
 export async function develop(
   server: ViteDevServer,
@@ -59,7 +59,7 @@ function watched(server: ViteDevServer): ReadonlySet<string> {
   return files;
 }
 
-/** A manifest that cannot be read names none: what is wrong with it is told by the run. */
+/** Returns the inputs of all runs, or none if the manifest is unreadable. The rerun reports that error. */
 function materials(): readonly string[] {
   try {
     const text = readFileSync(path.join(root, "deploy-manifest.json"), "utf8");

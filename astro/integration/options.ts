@@ -2,9 +2,9 @@ import type { Words } from "../language/english.ts";
 
 /** What `receipts({ … })` in `astro.config.mjs` takes. */
 export type Options = {
-  /** Where its own pages are: `receipts` unless told. */
+  /** The path of the integration's pages. Default: `receipts`. */
   readonly path?: string;
-  /** The languages of its own pages: those of the site unless told, and English for a site that names none. */
+  /** The languages of the integration's pages. Default: the site's languages, or English. */
   readonly languages?: readonly string[];
   /** Words for other languages than English and Japanese, or other words for these, by language. */
   readonly words?: Readonly<Record<string, Partial<Words>>>;

@@ -4,7 +4,7 @@ import { decodeManifest, type Run } from "@receipts/formats/manifest.ts";
 import type { Plugin } from "vite";
 import type { Settings } from "./settings.ts";
 
-/** While one writes, serves results and sources where a built site has them. Only what a run declares. */
+/** Serves the declared results and sources during development, at the addresses of a built site. */
 export function publishedFiles({ root, base, path: folder }: Settings): Plugin {
   const start = `${base}${folder}/`;
   return {
@@ -52,7 +52,7 @@ function served(mediaType: string): string {
   return mediaType.startsWith("text/") ? `${mediaType}; charset=utf-8` : mediaType;
 }
 
-/** An address that is no text in UTF-8 names no file. */
+/** Decodes an address. Returns an empty string if it is not valid UTF-8. */
 function decoded(address: string): string {
   try {
     return decodeURIComponent(address);

@@ -10,14 +10,14 @@ export type SiteLanguage = { readonly code: string; readonly prefix: string };
 export type Settings = {
   /** The folder that holds the manifest. */
   readonly root: string;
-  /** Of the site, with slashes at both ends. */
+  /** The site's base path, with slashes at both ends. */
   readonly base: string;
   readonly path: string;
   /** What the address of a page ends with: `/`, nothing or `.html`. */
   readonly pageEnd: string;
   /** The address of the site, when it is known. */
   readonly site: string | undefined;
-  /** The first one is the site's own. */
+  /** The first is the site's default language. */
   readonly languages: readonly [SiteLanguage, ...SiteLanguage[]];
   readonly words: Readonly<Record<string, Words>>;
 };

@@ -4,8 +4,8 @@ import type { Plugin } from "vite";
 import type { Settings } from "./settings.ts";
 
 /**
- * Gives components what they cannot import otherwise: the settings, and the layout of the integration's own
- * pages. Throws when that is no file.
+ * Provides the settings and the page layout to components as virtual modules. Throws if the layout file is
+ * missing.
  */
 export function virtualModules(settings: Settings, layout: URL): Plugin {
   const file = fileURLToPath(layout);

@@ -10,8 +10,8 @@ export const english = {
   failMeans: "It was run again, and did not finish as declared.",
   unknownMeans: "It was run, but nothing has been accepted yet to compare it with.",
   unavailableMeans:
-    "The machine that made this page lacks what it needs. Shown is what was accepted.",
-  editedMeans: "It has other sources than those whose result was accepted.",
+    "The machine that made this page could not run it. You see the accepted result.",
+  editedMeans: "Its sources have changed since its result was accepted.",
   runs: "Receipts",
   runsLede: "Each result that this site shows was made by a program that anyone can run again.",
   run: "Result",
@@ -44,5 +44,5 @@ export const english = {
   sums: "the digests of all files",
 } as const;
 
-/** Everything that components and pages say by themselves. `{…}` stands for what is filled in. */
+/** All texts of the components and pages. `{…}` is a placeholder. */
 export type Words = { readonly [Name in keyof typeof english]: string };

@@ -3,7 +3,7 @@ import { japanese } from "./japanese.ts";
 
 export const wordNames = Object.keys(english) as readonly (keyof Words)[];
 
-/** The words of the languages that need none from a site. */
+/** The translations that ship with the integration. */
 export const builtInWords: Readonly<Record<string, Words>> & { readonly en: Words } = {
   en: english,
   ja: japanese,

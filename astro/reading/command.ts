@@ -1,7 +1,6 @@
 /**
- * A command as lines for a shell, broken before its options and before what would not fit into
- * `columns` characters, and continued with a backslash, which comes on top of them. So it can be read
- * in a narrow column and still be pasted whole.
+ * Breaks a command into lines that can be pasted into a shell. A line ends before each option and at
+ * `columns` characters, not counting its backslash.
  */
 export function commandLines(command: readonly string[], columns = 56): readonly string[] {
   const [program = "", ...words] = command.map(quoted);
@@ -16,7 +15,7 @@ export function commandLines(command: readonly string[], columns = 56): readonly
   return lines.map((line, index) => (index === lines.length - 1 ? line : `${line} \\`));
 }
 
-/** Only what a POSIX shell would split or expand needs quotes. */
+/** Quotes a word if a POSIX shell would split or expand it. */
 function quoted(word: string): string {
   return /^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
 }

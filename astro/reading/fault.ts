@@ -1,6 +1,6 @@
 /**
- * Stops the build at the place in a page that asks for what is not there. `where` is what the page's own
- * author can mend.
+ * Stops the build because a page asks for something that does not exist. `where` is the place for the author
+ * to fix.
  */
 export function fault(where: string | undefined, message: string): never {
   throw new Error(`${where ?? "a page of the site"}: ${message}`);

@@ -19,7 +19,7 @@ const rows: readonly (readonly [keyof typeof files, FigurePlace, FigureKind, str
   ["summary.json", { at: "/people" }, "count", /is one value/],
   ["summary.json", { at: "people" }, "value", /begins with a slash/],
   ["summary.json", {}, "value", /at the top: .*people/],
-  ["summary.json", { row: "Kyoto", column: "people" }, "value", /is no table/],
+  ["summary.json", { row: "Kyoto", column: "people" }, "value", /is not a table/],
   ["cities.csv", { at: "/0/people" }, "value", "/0/people 1463723"],
   ["cities.csv", { at: "" }, "count", " 3"],
   ["cities.csv", { row: "Kyoto", column: "in %" }, "value", "/0/in % 80.5"],

@@ -5,13 +5,13 @@ import { resultValue, tableOf } from "receipts/results/result-value.ts";
 export type FigurePlace = {
   /** A JSON pointer: `/total`, or `/0/people` for a cell of a table. */
   readonly at?: string | undefined;
-  /** A row of a table, by what its first column says. */
+  /** Selects the table row whose first cell has this value. Use it with `column`. */
   readonly row?: string | number | undefined;
   /** The heading of a column. */
   readonly column?: string | undefined;
 };
 
-/** `value`, unless told: `count` is how many entries a list or a table has. */
+/** `count` is the number of entries in a list or table. Default: `value`. */
 export type FigureKind = "value" | "count";
 
 type Found<Value> =
@@ -23,7 +23,7 @@ export type FoundFigure = { readonly pointer: string; readonly value: string | n
 
 type NamedBytes = { readonly name: string; readonly bytes: Uint8Array };
 
-/** Returns the value at a place of a result, or a sentence that names what there is in its stead. */
+/** Returns the value at a place of a result, or a message that says what is there instead. */
 export function figureAt(
   file: NamedBytes,
   place: FigurePlace,
@@ -65,7 +65,7 @@ function pointerOf(
     return { ok: false, problem: "a place is either `at`, or `row` and `column` together" };
   }
   const [heading = [], ...rows] = isTableName(name) ? tableOf(name, textOf(bytes)) : [];
-  if (rows.length === 0) return { ok: false, problem: `${name} is no table with rows` };
+  if (rows.length === 0) return { ok: false, problem: `${name} is not a table with rows` };
   const names = rows.map(([first = ""]) => first);
   const index = names.indexOf(String(row));
   if (index === -1) {
@@ -117,6 +117,6 @@ export function figureText(
   const text = String(value);
   if (!/^-?\d+(\.\d+)?(e[+-]?\d+)?$/i.test(text)) return text;
   if (format === undefined) return text.replace(/^-/, "\u2212");
-  // A text is formatted as the decimal that it is, never by way of a rounded number.
+  // Passing the string keeps every digit, which a number would round.
   return new Intl.NumberFormat(language, format).format(text as Intl.StringNumericLiteral);
 }

@@ -14,7 +14,7 @@ export type ShownFile = {
 
 export type ShownProduct = ShownFile & { readonly mediaType: string };
 
-/** Which product of a run a page asks for; the only one that fits when it names none. */
+/** The product that a page asks for. Without a name, exactly one product must fit. */
 export type AskedProduct = {
   readonly name: string | undefined;
   /** Tells whether a media type can be shown in the place that asks. */
@@ -43,10 +43,7 @@ export async function productOf(
     return fault(where, `the run "${run.id}" writes more than one ${kind}; name one of: ${names}`);
   }
   if (!fits(product.mediaType)) {
-    return fault(
-      where,
-      `${product.name} of "${run.id}" is ${product.mediaType}, which is no ${kind}`,
-    );
+    return fault(where, `${product.name} of "${run.id}" is ${product.mediaType}, not a ${kind}`);
   }
   return shownProduct(read, run, product, where);
 }

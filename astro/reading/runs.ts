@@ -2,7 +2,7 @@ import { decodeManifest, type Run, type Verdict } from "@receipts/formats/manife
 import { type Finding, rerunReportSchema } from "@receipts/formats/rerun-report.ts";
 import { fault } from "./fault.ts";
 
-/** A row of the manifest with what the rerun before this build said of it. */
+/** A row of the manifest, with its verdict from the rerun before this build. */
 export type ShownRun = {
   readonly run: Run;
   readonly verdict: Verdict;

@@ -53,8 +53,8 @@ async function articlesIn(blog: string): Promise<readonly Article[]> {
 
 /** Returns a feed dated by its newest post, so that the same pages give the same bytes. */
 function feedOf(articles: readonly Article[], language: Language, home: URL): Feed {
-  const { siteName } = frameWords(language);
-  const { home: words } = pageWords(language);
+  const { siteName } = frameWords[language];
+  const { home: words } = pageWords[language];
   const feed = new Feed({
     title: siteName,
     description: words.description,

@@ -27,8 +27,8 @@ import Witness from "./witness.astro";
 import Workbench from "./workbench.astro";
 
 /**
- * What a page in `content/` may use without importing it. Each takes the id of a run, or the path of
- * a file, and stops the build, naming the author's line, when it has not what is asked for.
+ * The components that pages in `content/` can use without an import. Each stops the build at the author's
+ * line if its run or file lacks the data.
  */
 export const components = {
   Attempt,

@@ -3,7 +3,7 @@ import type { Run } from "@receipts/formats/manifest.ts";
 import { documentOf } from "./products.ts";
 import { runNamed } from "./runs.ts";
 
-/** A run that decided a batch, with its answer. Stops the build when the run did anything else. */
+/** Returns a run and the admission that it wrote. Stops the build if it wrote none. */
 export function admissionOf(
   id: string,
   where?: string,

@@ -10,10 +10,10 @@ import { repositoryText } from "./repository.ts";
 /** The measurement that is shown: made by a person with `npm run bench` and checked in. */
 const file = "bench/results/published.json";
 
-/** Where the site has that file, byte for byte. */
+/** The path under which the site publishes that file. */
 export const benchmarkPath = "bench.json";
 
-/** The text of the measurement. Stops the build where there is none. */
+/** Returns the text of the measurement. Stops the build where there is none. */
 export function benchmarkText(): string {
   return repositoryText(file) ?? fault(file, "is missing: `npm run bench -- --out` writes it");
 }
@@ -22,7 +22,7 @@ export function shownBenchmark(): Benchmark {
   return decodeBenchmark(benchmarkText());
 }
 
-/** What was measured of each subject, in their order; a subject of which nothing was is left out. */
+/** Groups figures and curves by subject. Omits subjects without figures. */
 export function bySubject({ figures, curves }: Benchmark): readonly (Pick<
   Benchmark,
   "figures" | "curves"

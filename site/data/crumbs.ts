@@ -5,7 +5,7 @@ import { pageLink } from "../language/links.ts";
 /** A step of the trail above a page. Without a link it is a place that has no page of its own. */
 export type Crumb = { readonly label: string; readonly link?: string };
 
-/** Every trail begins at the home page. */
+/** Returns a breadcrumb trail that starts at the home page. */
 export function crumbsFrom(
   language: Language,
   words: FrameWords,

@@ -3,10 +3,7 @@ import { type DeployDiff, deployDiffSchema } from "@receipts/formats/deploy-diff
 import { sha256OfText } from "@receipts/formats/digest.ts";
 import { repositoryText } from "./repository.ts";
 
-/**
- * What changed since the deploy before, as the build that renders these pages found it; `undefined` where
- * they are rendered without one, or after one of another manifest.
- */
+/** Returns the changes since the previous deploy, or undefined if no build of this manifest has recorded them. */
 export async function sinceDeploy(): Promise<DeployDiff | undefined> {
   const text = repositoryText("build/deploy/diff.json");
   if (text === undefined) return undefined;
@@ -14,7 +11,7 @@ export async function sinceDeploy(): Promise<DeployDiff | undefined> {
   return diff.after.sha256 === (await manifestDigest()) ? diff : undefined;
 }
 
-/** The machines that executed the manifest, the one that built these pages first; else nobody. */
+/** Returns the machines that executed this manifest, starting with the one that built these pages. */
 export async function builders(): Promise<Builders["builders"]> {
   const text = repositoryText("build/deploy/builders.json");
   if (text === undefined) return [];

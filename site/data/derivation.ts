@@ -3,7 +3,7 @@ import type { Run } from "@receipts/formats/manifest.ts";
 
 /** A step behind a figure: a line of one of the run's inputs, and what it contributes. */
 export type DerivationStep = {
-  /** From the top of the repository. */
+  /** Relative to the repository root. */
   readonly path: string;
   /** From 1. */
   readonly line: number;
@@ -13,9 +13,8 @@ export type DerivationStep = {
 type Source = { readonly path: string; readonly text: string };
 
 /**
- * The lines of the inputs that a value of an admission's result follows from: the operation in the
- * batch, the row of the specification that says what it changes. Empty for values that the whole batch
- * goes into, and for other kinds of results: then the inputs as a whole are the answer.
+ * Returns the input lines behind a value of an admission: the operation in the batch and its row in the
+ * specification. Returns none for values that depend on the whole batch, and for other kinds of result.
  */
 export function derivationOf(
   run: Run,

@@ -12,7 +12,7 @@ export type DigestedFile = {
   readonly bytes: number;
 };
 
-/** A file that a run was given. Stops the build when it is not one of the run's materials. */
+/** Returns a file that a run was given. Stops the build when it is not one of the run's materials. */
 export async function materialOf(run: Run, name: string, where?: string): Promise<DigestedFile> {
   if (!run.materials.some((material) => material.name === name)) {
     return fault(where, `${name} is not among the files that the run "${run.id}" is given`);
@@ -21,12 +21,12 @@ export async function materialOf(run: Run, name: string, where?: string): Promis
   return digested(name, text);
 }
 
-/** A file that a run wrote. */
+/** Returns a file that a run wrote. */
 export function writtenBy(run: Run, name: string, where?: string): Promise<DigestedFile> {
   return digested(name, artifactText(run, name, where));
 }
 
-/** The two ends of a digest, enough to compare by eye. */
+/** Returns the two ends of a digest, enough to compare by eye. */
 export function shortDigest(sha256: string): string {
   return `${sha256.slice(0, 6)}…${sha256.slice(-4)}`;
 }

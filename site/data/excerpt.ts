@@ -6,9 +6,9 @@ export type ExcerptAnswer =
   | { readonly ok: false; readonly problem: string };
 
 /**
- * The lines from the one that contains `from` to the next one that is `to`, or else contains it, both
- * included. The first has to be unique in the file: an excerpt must not slip to another place when the
- * file changes.
+ * Returns the lines from the one that contains `from` to the next one that is `to`, or else contains it, both
+ * included. The first has to be unique in the file: an excerpt must not slip to another place when the file
+ * changes.
  */
 export function excerptOf(text: string, from: string, to: string): ExcerptAnswer {
   const lines = text.split("\n");

@@ -1,6 +1,6 @@
 import { valueAt } from "@receipts/formats/json-pointer.ts";
 
-/** What a page may ask of the place that a pointer names. */
+/** The type of value that a page expects at a pointer. */
 export type FigureKind = "number" | "count" | "word";
 
 /** The words of a figure, or what is wrong with the request. */
@@ -9,7 +9,7 @@ export type FigureText =
   | { readonly ok: false; readonly problem: string };
 
 /**
- * The text of the value at `pointer`: a `number` is an integer or a decimal string, a `count` the
+ * Returns the text of the value at `pointer`: a `number` is an integer or a decimal string, a `count` the
  * length of a list, a `word` a string.
  */
 export function figureText(document: unknown, pointer: string, kind: FigureKind): FigureText {
@@ -17,7 +17,7 @@ export function figureText(document: unknown, pointer: string, kind: FigureKind)
   if (value === undefined) return { ok: false, problem: `nothing is at ${pointer}` };
   const text = textOf(value, kind);
   if (text !== undefined) return { ok: true, text };
-  return { ok: false, problem: `${pointer} is ${typeName(value)}, which is no ${kind}` };
+  return { ok: false, problem: `${pointer} is ${typeName(value)}, not a ${kind}` };
 }
 
 function textOf(value: unknown, kind: FigureKind): string | undefined {
@@ -37,7 +37,7 @@ function numberText(value: unknown): string | undefined {
   return undefined;
 }
 
-/** A minus sign as wide as a digit. */
+/** Replaces a leading hyphen with a minus sign. */
 function withMinus(text: string): string {
   return text.replace(/^-/, "\u2212");
 }

@@ -3,7 +3,7 @@ import { bookOf } from "./ledger.ts";
 import { artifactText } from "./products.ts";
 import { runNamed } from "./runs.ts";
 
-/** The runs that forge a bill, in the order in which a reader tries them, and the line that tells how it went. */
+/** The runs that forge a bill, in page order, each with a pattern for the line that reports its outcome. */
 const tried = [
   ["forgery/as-application", "stderr.txt", /permission denied/],
   ["forgery/as-owner", "stderr.txt", /is refused/],
@@ -28,7 +28,10 @@ export type Forgery = {
   readonly bill: readonly BillLine[];
 };
 
-/** Stops the build when a run no longer prints what the page tells of it. */
+/**
+ * Returns each forgery's message and the resulting bill. Stops the build if a run no longer prints the
+ * expected line.
+ */
 export function forgeries(): readonly Forgery[] {
   let bill = billOf("forgery/untouched");
   return tried.map(([id, file, pattern]) => {
@@ -43,12 +46,12 @@ export function forgeries(): readonly Forgery[] {
   });
 }
 
-/** The lines of the only bill of a run, as its book has them. */
+/** Returns the lines of the only bill of a run, as its book has them. */
 export function billOf(id: string): readonly BillLine[] {
   return journalsOf(id)[0] ?? fault(undefined, `the book of "${id}" has no journal`);
 }
 
-/** The lines of each journal of a run. */
+/** Returns the lines of each journal of a run. */
 export function journalsOf(id: string): readonly (readonly BillLine[])[] {
   const [group] = bookOf(id).groups;
   const names = new Map(group?.members.map(({ member, name }) => [member, name]));

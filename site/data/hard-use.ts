@@ -21,12 +21,11 @@ export type HardUse = keyof typeof files;
 /** The tables of the page, in its order. */
 export const hardUses: readonly HardUse[] = ["fuzz", "faults", "mutation"];
 
-/** Where the site has the counts, byte for byte. */
+/** Returns the path under which the site publishes the counts. */
 export function hardUsePath(use: HardUse): string {
   return `hard-use/${use}.json`;
 }
 
-/** The text of some counts. Stops the build where there are none. */
 export function hardUseText(use: HardUse): string {
   return repositoryText(files[use]) ?? fault(files[use], "is missing: `--out` writes it");
 }

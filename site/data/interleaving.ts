@@ -27,7 +27,7 @@ export type ShownInterleaving = {
     | undefined;
 };
 
-/** The result of a run of `yichus interleave`, and of the run that took its schedules to a server. */
+/** Returns the result of a run of `yichus interleave`, and of the run that took its schedules to a server. */
 export function interleavingOf(id: string, where?: string): ShownInterleaving {
   const { run } = runNamed(id, where);
   const interleaving = documentOf(
@@ -58,12 +58,12 @@ export function interleavingOf(id: string, where?: string): ShownInterleaving {
   return { run, interleaving, product, executed };
 }
 
-/** That there is such a product was seen when it was read. */
+/** Returns the name of the product with this schema. The caller has checked that it exists. */
 function nameOf({ products }: Run, schema: string): string {
   return products.find((product) => product.schema === schema)?.name ?? "";
 }
 
-/** Where the handler of an operation is written: a material of the run, and a line of it. */
+/** Finds the file and line that define an operation's handler. */
 export function handlerPlace(
   { materials }: Run,
   operation: string,

@@ -13,7 +13,7 @@ import { fault } from "./fault.ts";
 import { documentOf } from "./products.ts";
 import { runNamed } from "./runs.ts";
 
-/** What a run wrote of a whole ledger. Stops the build when the run wrote no such thing. */
+/** Returns the book that a run wrote. Stops the build if it wrote none. */
 export function bookOf(id: string, where?: string): Book {
   const { run } = runNamed(id, where);
   const isSecond = run.products.some(({ schema }) => schema === "evenly.book/2");
@@ -22,13 +22,13 @@ export function bookOf(id: string, where?: string): Book {
     : documentOf(run, { name: "evenly.book/1", schema: firstBookSchema }, where);
 }
 
-/** What a verification found. */
+/** Returns what a verification found. */
 export function verificationOf(id: string, where?: string): Verification {
   const { run } = runNamed(id, where);
   return documentOf(run, { name: "evenly.verification/1", schema: verificationSchema }, where);
 }
 
-/** What a rebuild changed. */
+/** Returns what a rebuild changed. */
 export function rebuildOf(id: string, where?: string): Rebuild {
   const { run } = runNamed(id, where);
   return documentOf(run, { name: "evenly.rebuild/1", schema: rebuildSchema }, where);
@@ -44,7 +44,7 @@ export type ShownRefusal = {
   readonly place: string;
 };
 
-/** The refused step whose title begins so. Stops the build when there is none, or more than one. */
+/** Returns the refused step whose title starts with `titled`. Stops the build unless there is exactly one. */
 export function refusalIn(id: string, titled: string, where?: string): ShownRefusal {
   const { run } = runNamed(id, where);
   const { steps } = documentOf(run, { name: "evenly.attempts/1", schema: attemptsSchema }, where);
@@ -59,7 +59,7 @@ export function refusalIn(id: string, titled: string, where?: string): ShownRefu
   return { run, ...only, place: `${product?.name ?? ""}/steps/${only.at}` };
 }
 
-/** The group of that name or id; the only one when none is asked for. */
+/** Returns the group of that name or id; the only one when none is asked for. */
 export function groupIn(book: Book, name: string | undefined, where?: string): BookGroup {
   const groups = book.groups.filter(
     (it) => name === undefined || it.name === name || it.group === name,
@@ -73,7 +73,7 @@ export function groupIn(book: Book, name: string | undefined, where?: string): B
   return group;
 }
 
-/** The journals whose keys begin with one of some words; all of them when none is given. */
+/** Returns the journals whose keys start with a word of `about`, or all journals if it is undefined. */
 export function journalsAbout(
   group: BookGroup,
   about: string | undefined,

@@ -9,7 +9,7 @@ export type OperationTable = {
   }[];
 };
 
-/** Fields of records become columns; a batch of several shapes gets one column of compact JSON. */
+/** Returns a column for each input field, or one column of JSON if the operations differ in shape. */
 export function operationTable({ operations }: Pick<Admission, "operations">): OperationTable {
   const records = operations.map(({ input }) => plainFields(input));
   const [first] = records;
@@ -34,7 +34,7 @@ export function operationTable({ operations }: Pick<Admission, "operations">): O
   };
 }
 
-/** The fields of a record that holds nothing but words and numbers. */
+/** Returns the fields of a record of strings and numbers, or undefined for any other input. */
 function plainFields(input: unknown): Readonly<Record<string, string>> | undefined {
   if (typeof input !== "object" || input === null || Array.isArray(input)) return undefined;
   const fields = Object.entries(input);

@@ -3,7 +3,7 @@ import type { Run } from "@receipts/formats/manifest.ts";
 
 export type PlaceInFile = { readonly text: string; readonly path: string; readonly line: number };
 
-/** Places in files of a run that a text names, as `account.bosatsu:12:3`, and the text between them. */
+/** Splits a text into plain parts and references to the run's files, such as `account.bosatsu:12:3`. */
 export function placesIn(
   text: string,
   run: Pick<Run, "directory" | "materials">,

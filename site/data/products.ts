@@ -6,7 +6,7 @@ import { repositoryText } from "./repository.ts";
 /** A file that a run wrote, as it lies in `artifacts/`. */
 export type ShownProduct = { readonly product: Product; readonly text: string };
 
-/** The text of one file of a run: a product, or `stdout.txt` and `stderr.txt`. */
+/** Returns the text of one file of a run: a product, or `stdout.txt` and `stderr.txt`. */
 export function artifactText(run: Run, name: string, where?: string): string {
   const text = repositoryText(`artifacts/${run.id}/${name}`);
   return (
@@ -15,7 +15,7 @@ export function artifactText(run: Run, name: string, where?: string): string {
 }
 
 /**
- * The product called `name`, or the only one when no name is given. Stops the build when there is no
+ * Returns the product called `name`, or the only one when no name is given. Stops the build when there is no
  * such product, or more than one to choose from.
  */
 export function productOf(run: Run, name: string | undefined, where?: string): ShownProduct {
@@ -31,7 +31,7 @@ export function productOf(run: Run, name: string | undefined, where?: string): S
   return { product, text: artifactText(run, product.name, where) };
 }
 
-/** A product read as JSON. Stops the build when it is of another media type. */
+/** Returns a product read as JSON. Stops the build when it is of another media type. */
 export function jsonProductOf(
   run: Run,
   name: string | undefined,
@@ -44,10 +44,7 @@ export function jsonProductOf(
   return { product, document: JSON.parse(text) };
 }
 
-/**
- * The only product of a run that follows `schema`, such as `yichus.admission/1`, read by what checks
- * that schema. Stops the build when there is no such product, or when it says something else.
- */
+/** Parses the run's product with this schema. Stops the build unless there is exactly one and it is valid. */
 export function documentOf<Schema extends z.$ZodType>(
   run: Run,
   { name, schema }: { readonly name: string; readonly schema: Schema },
@@ -55,7 +52,7 @@ export function documentOf<Schema extends z.$ZodType>(
 ): z.output<Schema> {
   const [product, ...others] = run.products.filter((it) => it.schema === name);
   if (product === undefined || others.length > 0) {
-    return fault(where, `the run "${run.id}" has not exactly one product of schema ${name}`);
+    return fault(where, `the run "${run.id}" must have exactly one product of schema ${name}`);
   }
   const read = z.safeParse(schema, jsonProductOf(run, product.name, where).document);
   if (read.success) return read.data;

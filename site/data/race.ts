@@ -17,7 +17,10 @@ export type RecordedRace = {
   readonly artifact: string;
 };
 
-/** Stops the build where a level of the race was not decided: its figures would be missing. */
+/**
+ * Returns the race that a run recorded. Stops the build if a level is undecided, since its figures would be
+ * missing.
+ */
 export function raceOf(id: string, language: Language, where?: string): RecordedRace {
   const { run } = runNamed(id, where);
   const race: Race = documentOf(run, { name: schema, schema: raceSchema }, where);
@@ -34,7 +37,7 @@ export function raceOf(id: string, language: Language, where?: string): Recorded
   };
 }
 
-/** The place of a level in the document. Stops the build when the race was not run there. */
+/** Returns the index of an isolation level. Stops the build if the race did not run at that level. */
 export function levelNamed({ run, shown }: RecordedRace, level: string, where?: string): number {
   const { levels } = shown.race;
   const at = levels.findIndex((it) => it.level === level);

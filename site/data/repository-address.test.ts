@@ -21,7 +21,7 @@ describe("the repository is", () => {
     "never %s, which is told",
     (named) => {
       expect(() => repositoryAddress({ RECEIPTS_REPOSITORY: named })).toThrow(
-        `RECEIPTS_REPOSITORY is no address of a web page: ${named}`,
+        `RECEIPTS_REPOSITORY is not a web address: ${named}`,
       );
     },
   );

@@ -1,30 +1,30 @@
 import { fault } from "./fault.ts";
 
-/** The variables of the environment that say it. */
-type Told = Readonly<
+/** The environment variables that name the repository. */
+type Environment = Readonly<
   Partial<Record<"RECEIPTS_REPOSITORY" | "GITHUB_SERVER_URL" | "GITHUB_REPOSITORY", string>>
 >;
 
 /**
- * Where others find the repository: `RECEIPTS_REPOSITORY`, or what GitHub tells the workflow that builds the
- * site. Nothing where neither is set: the pages then leave the link out.
+ * Returns the repository's address from `RECEIPTS_REPOSITORY` or GitHub's variables. Returns undefined if
+ * neither is set, and pages then omit the link.
  */
 export function repositoryAddress(
   {
     RECEIPTS_REPOSITORY: named = "",
     GITHUB_SERVER_URL: server = "",
     GITHUB_REPOSITORY: name = "",
-  }: Told = process.env,
+  }: Environment = process.env,
 ): string | undefined {
   if (named !== "") {
     return /^https?:\/\/[^\s"'`$\\]+$/.test(named)
       ? named
-      : fault(undefined, `RECEIPTS_REPOSITORY is no address of a web page: ${named}`);
+      : fault(undefined, `RECEIPTS_REPOSITORY is not a web address: ${named}`);
   }
   return server === "" || name === "" ? undefined : `${server}/${name}`;
 }
 
-/** Lines for a shell that make a copy of the repository and stand in it; none where nobody knows where it is. */
+/** Returns the commands that clone the repository and enter it, or none if its address is unknown. */
 export function copyLines(address: string | undefined): readonly string[] {
   return address === undefined ? [] : [`git clone ${address} receipts`, "cd receipts"];
 }

@@ -1,7 +1,7 @@
 import { root } from "astro:config/server";
 import { existsSync, readFileSync } from "node:fs";
 
-/** What was read, by path. Every page asks for the manifest, many times. */
+/** A cache by path. Every page reads the manifest many times. */
 const texts = new Map<string, string | undefined>();
 
 /**

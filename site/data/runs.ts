@@ -3,17 +3,17 @@ import { type Finding, rerunReportSchema } from "@receipts/formats/rerun-report.
 import { fault } from "./fault.ts";
 import { repositoryText } from "./repository.ts";
 
-/** A row of the manifest with what the rerun before this build said of it. */
+/** A row of the manifest, with its verdict from the rerun before this build. */
 export type ShownRun = {
   readonly run: Run;
   readonly verdict: Verdict;
   readonly findings: readonly Finding[];
 };
 
-/** What was read last: every page asks, and while the site is built the texts stay the same. */
+/** Caches the decoded runs for as long as their source texts stay the same. */
 let read: { readonly texts: readonly string[]; readonly runs: readonly ShownRun[] } | undefined;
 
-/** Every run, in the manifest's order. */
+/** Returns every run, in the manifest's order. */
 export function shownRuns(): readonly ShownRun[] {
   const texts = [required("deploy-manifest.json"), required("artifacts/rerun.json")] as const;
   if (read?.texts.every((text, at) => text === texts[at]) !== true) {
@@ -31,7 +31,7 @@ function decodedRuns(manifestText: string, reportText: string): readonly ShownRu
   });
 }
 
-/** The run called `id`. Stops the build where a page names one that is not in the manifest. */
+/** Returns the run called `id`. Stops the build where a page names one that is not in the manifest. */
 export function runNamed(id: string, where?: string): ShownRun {
   const runs = shownRuns();
   const found = runs.find(({ run }) => run.id === id);
@@ -42,7 +42,7 @@ export function runNamed(id: string, where?: string): ShownRun {
   );
 }
 
-/** How many runs there are, and how many gave again what was accepted. */
+/** Counts all runs, and those that reproduced the accepted result. */
 export function tally(runs: readonly ShownRun[]): { readonly all: number; readonly good: number } {
   return { all: runs.length, good: runs.filter(({ verdict }) => verdict === "good").length };
 }

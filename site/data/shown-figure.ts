@@ -37,7 +37,7 @@ export function shownFigure(
   };
 }
 
-/** The same for views that show several values of the only product of a run. */
+/** Returns a function that renders a value of the run's only product as a link to its origin. */
 export function figuresOf(
   run: Run,
   place: { readonly language: Language; readonly where: string | undefined },

@@ -4,13 +4,13 @@ import { shownRuns } from "./runs.ts";
 
 /** A file that has a page: something that runs were given, or that an article quotes. */
 export type SourcePage = {
-  /** From the top of the repository. */
+  /** Relative to the repository root. */
   readonly path: string;
   /** The runs that were given it; its bytes are published when there are any. */
   readonly runs: readonly Run[];
 };
 
-/** Every file that has a page, by path. */
+/** Returns every file that has a page, by path. */
 export async function sourcePages(): Promise<readonly SourcePage[]> {
   const runs = new Map<string, readonly Run[]>();
   for (const path of await quotedFiles()) runs.set(path, []);

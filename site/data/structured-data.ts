@@ -17,10 +17,7 @@ export type Described = {
   readonly crumbs: readonly Crumb[];
 };
 
-/**
- * JSON-LD for one page, in the terms of schema.org: what it is, and the trail that leads to it. The
- * text can stand in a `<script>`: no `<` is left in it.
- */
+/** Returns a page's JSON-LD (schema.org). Escapes `<`, so that the text is safe inside a `<script>`. */
 export function structuredData(page: Described): string {
   const graph = [page.kind === "article" ? article(page) : webPage(page), ...trail(page)];
   return JSON.stringify({ "@context": "https://schema.org", "@graph": graph }).replaceAll(
@@ -57,7 +54,7 @@ function webPage({ title, description, language, address, siteName }: Described)
   };
 }
 
-/** Search engines want an address for every step but the last. */
+/** Returns the breadcrumb list. Omits steps without a link, because search engines require one. */
 function trail({ crumbs, address, title }: Described): readonly object[] {
   const steps = crumbs.filter(({ link }) => link !== undefined);
   if (steps.length === 0) return [];

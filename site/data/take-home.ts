@@ -7,7 +7,7 @@ import {
 } from "@receipts/formats/take-home.ts";
 import { repositoryText } from "./repository.ts";
 
-/** Lines for a shell of the reader's own. */
+/** Commands for the reader's shell. */
 type TakeHome = {
   /** Installs the program of the run, so that a shell knows it by its name. */
   readonly install: string;
@@ -16,8 +16,8 @@ type TakeHome = {
 };
 
 /**
- * How a reader takes a run home from this site, whose address with its base is `place`; `undefined` where
- * pages are rendered without a build, so that there is nothing to take.
+ * Returns the commands that fetch and repeat a run from the site at `place`, or undefined if no build has
+ * made the archives.
  */
 export function takeHome(run: Run, place: string): TakeHome | undefined {
   const text = repositoryText("build/deploy/take-home.json");

@@ -10,7 +10,6 @@ export type TestedRow = {
   readonly subjects: readonly string[];
 };
 
-/** The packages in the order of the document. */
 export function testedRows({ packages }: Tests): readonly TestedRow[] {
   return packages.map(({ package: name, failed, suites }, index) => {
     const inner = suites.filter(({ depth }) => depth === 1);

@@ -16,8 +16,8 @@ type FindingFields = readonly { readonly name: string; readonly text: string }[]
 type Finding = Readonly<Record<string, unknown>>;
 
 /**
- * The four checks on amounts first, then those on what makes them mean anything. With a book of the
- * same ledger, members have names and amounts their decimals.
+ * Returns a row for each check, the four main checks first. With a book, findings show members' names and
+ * decimal amounts.
  */
 export function checkedRows(
   verification: Verification,

@@ -1,18 +1,20 @@
 import { type CollectionEntry, getCollection } from "astro:content";
 import { type Language, languageOf, languages } from "../language/language.ts";
-import { withFigures } from "./told-figures.ts";
+import { withFigures } from "./figures-in-text.ts";
 
 /** An entry of `content/`, whose id is `<language>/<slug>`. */
 export type Post = CollectionEntry<"posts">;
 export type Note = CollectionEntry<"notes">;
 
-/** Articles in one language, newest first; those of one date as they are read. */
+/** Returns the articles of a language, newest first, and in reading order within a date. */
 export async function postsIn(language: Language): Promise<readonly Post[]> {
   const posts = await getCollection("posts", ({ id }) => id.startsWith(`${language}/`));
-  return posts.map(told).toSorted((a, b) => compare(b.data.date, a.data.date) || inDay(a, b));
+  return posts
+    .map(withFigureValues)
+    .toSorted((a, b) => compare(b.data.date, a.data.date) || inDay(a, b));
 }
 
-/** The articles before and after one, in the order in which they are read. */
+/** Returns the articles before and after one, in the order in which they are read. */
 export function neighboursOf(post: Post, posts: readonly Post[]) {
   const read = posts.toSorted((a, b) => compare(a.data.date, b.data.date) || inDay(a, b));
   const here = read.findIndex(({ id }) => id === post.id);
@@ -23,8 +25,8 @@ function inDay(a: Post, b: Post): number {
   return a.data.order - b.data.order || compare(a.id, b.id);
 }
 
-/** The same entry, with the values of its runs in the texts about it. */
-export function told<Entry extends Post | Note>(entry: Entry): Entry {
+/** Fills the figures into an entry's title, description and standfirst. */
+export function withFigureValues<Entry extends Post | Note>(entry: Entry): Entry {
   const { figures, title, description, standfirst } = entry.data;
   const language = languageOf(entry.id.slice(0, entry.id.indexOf("/")));
   const text = (it: string) => withFigures(it, figures, { language, where: `${entry.id}.mdx` });
@@ -37,16 +39,18 @@ const noteFolders = { demo: "demos", design: "notes" } as const;
 
 export type NoteKind = keyof typeof noteFolders;
 
-/** Notes of a kind in one language, in their order. */
+/** Returns notes of a kind in one language, in their order. */
 export async function notesIn(language: Language, kind: NoteKind): Promise<readonly Note[]> {
   const notes = await getCollection(
     "notes",
     ({ id, data }) => id.startsWith(`${language}/`) && data.kind === kind,
   );
-  return notes.map(told).toSorted((a, b) => a.data.order - b.data.order || compare(a.id, b.id));
+  return notes
+    .map(withFigureValues)
+    .toSorted((a, b) => a.data.order - b.data.order || compare(a.id, b.id));
 }
 
-/** The titles of what is written, by the path of its page. */
+/** Returns the titles of what is written, by the path of its page. */
 export async function pageTitles(language: Language): Promise<ReadonlyMap<string, string>> {
   const posts = await postsIn(language);
   const notes = [...(await notesIn(language, "demo")), ...(await notesIn(language, "design"))];
@@ -56,22 +60,22 @@ export async function pageTitles(language: Language): Promise<ReadonlyMap<string
   ]);
 }
 
-/** Where a note's page is, without language. */
+/** Returns the path of a note's page, without the language. */
 export function notePath(note: Note): string {
   return `${noteFolders[note.data.kind]}/${slugOf(note)}`;
 }
 
-/** The routes of a kind of note, each with its note. Stops when a translation is missing. */
+/** Returns the routes of a kind of note, each with its note. Stops when a translation is missing. */
 export async function notePaths(kind: NoteKind) {
   const notes = await getCollection("notes", ({ data }) => data.kind === kind);
   refuseUntranslated(notes);
   return notes.map((note) => ({
     params: { language: note.id.slice(0, note.id.indexOf("/")), slug: slugOf(note) },
-    props: { note: told(note) },
+    props: { note: withFigureValues(note) },
   }));
 }
 
-/** The name that an entry shares with its translations. */
+/** Returns the name that an entry shares with its translations. */
 export function slugOf({ id }: { readonly id: string }): string {
   return id.slice(id.indexOf("/") + 1);
 }

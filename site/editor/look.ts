@@ -5,7 +5,7 @@ import { roleOfClass } from "../highlight/roles.ts";
 import type { TokenClass } from "../highlight/tokens.ts";
 import { tagOfClass } from "./token-language.ts";
 
-// The site's own tokens reach into the shadow tree, and with them both themes.
+// The editor's theme. It uses the site's CSS variables, so it follows light and dark mode.
 
 const plainRoles: ReadonlySet<string> = new Set(["operator", "punctuation"]);
 
@@ -33,7 +33,7 @@ const colours = HighlightStyle.define(
   classes.map((name) => ({ tag: tagOfClass[name], color: colourOf(name) })),
 );
 
-/** A wave below what is wrong; the pictures that the editor comes with would be refused by the policy. */
+/** Returns a wavy underline. The content security policy would block the editor's own images. */
 const wave = (colour: string) => ({
   backgroundImage: "none",
   paddingBottom: "0",

@@ -20,10 +20,10 @@ type OfferedNames = {
   }[];
 };
 
-/** What an editor asks about the names of one file. Each does what follows from the answer by itself. */
+/** The editor's commands on the names in one file. Each applies its own result. */
 export type NameQuestions = {
   readonly complete: (offset: number) => Promise<OfferedNames | undefined>;
-  /** Goes where the name at an offset is defined; `undefined`, or a sentence on why it cannot. */
+  /** Jumps to the definition of the name at an offset. Returns a message if it cannot. */
   readonly goToDefinition: (offset: number) => Promise<string | undefined>;
   readonly rename: (offset: number, name: string) => Promise<string | undefined>;
   readonly format: () => Promise<string | undefined>;
@@ -36,7 +36,7 @@ export type NameWords = {
   readonly close: string;
 };
 
-/** Lets the reader complete, follow and change names, with the keys that editors have for it. */
+/** Adds completion, go-to-definition and renaming, on the usual keys. */
 export function namesKnown(ask: NameQuestions, words: NameWords): Extension {
   const doing =
     (asked: (view: EditorView) => Promise<string | undefined>): Command =>
@@ -88,7 +88,7 @@ async function offered(
   };
 }
 
-/** Puts the name in and its import above it, as one step back. */
+/** Inserts a completion and its import as one undo step. */
 function withImport(importing: { readonly at: number; readonly text: string }) {
   return (view: EditorView, picked: Completion, from: number, to: number): void => {
     const inserted = insertCompletionText(view.state, picked.label, from, to);
@@ -99,7 +99,7 @@ function withImport(importing: { readonly at: number; readonly text: string }) {
   };
 }
 
-/** Asks for another name of what the cursor is at. Returns why it cannot have it. */
+/** Prompts for a new name and renames the name at the cursor. Returns a message if it cannot. */
 async function renamed(
   view: EditorView,
   ask: NameQuestions,

@@ -17,16 +17,16 @@ import { tokenLanguage } from "./token-language.ts";
 import { type TypeAt, typesShown } from "./types-shown.ts";
 
 type EditedFile = {
-  /** What the others know it by. */
+  /** Identifies the file to callers. */
   readonly name: string;
   readonly language: "bosatsu" | "json";
-  /** What the text box is called. */
+  /** The accessible name of the text box. */
   readonly label: string;
   readonly text: string;
 };
 
 export type Flaw = {
-  /** The file's. */
+  /** The name of the file. */
   readonly name: string;
   readonly region: { readonly start: number; readonly end: number };
   readonly severity: "error" | "lint";
@@ -44,7 +44,7 @@ export type EditorOptions = {
 /** An editor of several files, of which one is seen at a time. */
 export type CodeEditor = {
   readonly show: (name: string) => void;
-  /** Takes another text in, as from outside: it is not told to `onChange`. */
+  /** Replaces a file's text without calling `onChange`. */
   readonly replace: (name: string, text: string) => void;
   readonly setFlaws: (flaws: readonly Flaw[]) => void;
   /** Shows the file, marks the line of a place, and puts the cursor there. */
@@ -55,9 +55,9 @@ export type CodeEditor = {
   readonly unmark: () => void;
   /** Shows the file, selects the stretch and takes the focus. */
   readonly goTo: (name: string, region: { readonly start: number; readonly end: number }) => void;
-  /** Changes texts as the reader would, whether they are seen or not, and tells `onChange`. */
+  /** Edits files, visible or not, and calls `onChange`. */
   readonly edit: (changes: ReadonlyMap<string, readonly TextChange[]>) => void;
-  /** Gives each source what was loaded after it was opened. */
+  /** Adds an extension that was loaded after the editor opened. */
   readonly extend: (extensionOf: (name: string) => Extension) => void;
   readonly focus: () => void;
 };
@@ -68,8 +68,8 @@ export type TextChange = {
 };
 
 /**
- * Opens the editor in a shadow tree of `host`: the styles that it makes are then style sheets made by
- * script, which the page's policy has nothing against. Tab leaves it, as it leaves any text box.
+ * Opens the editor in a shadow tree of `host`. There it uses constructed style sheets, which the content
+ * security policy allows. Tab leaves the editor.
  */
 export function openEditor(host: HTMLElement, options: EditorOptions): CodeEditor {
   const root = host.shadowRoot ?? host.attachShadow({ mode: "open" });
@@ -144,7 +144,7 @@ export function openEditor(host: HTMLElement, options: EditorOptions): CodeEdito
     edit: (edits) => {
       for (const [name, changes] of edits) {
         change(name, () => ({ changes: changes.map(changeOf), userEvent: "input.answer" }));
-        // A hidden one has no view that would tell it.
+        // A hidden file has no view to report the change.
         if (name !== shown) options.onChange(name, stateIn(states, name).doc.toString());
       }
     },
@@ -158,7 +158,7 @@ export function openEditor(host: HTMLElement, options: EditorOptions): CodeEdito
   };
 }
 
-/** Where a source has what is loaded after the editor. */
+/** Holds the extensions that load after the editor. */
 const loadedLater = new Compartment();
 
 function changeOf({ region, text }: TextChange): ChangeSpec {
@@ -185,7 +185,7 @@ function stateOf(
       isBosatsu ? bosatsu : json,
       markedLine,
       look,
-      // It can be focused without; this says so to those who only read the attributes.
+      // It is focusable anyway, but tools that only read attributes need the tabindex.
       EditorView.contentAttributes.of({ "aria-label": label, tabindex: "0" }),
     ],
   });
@@ -200,7 +200,10 @@ function stateIn(states: ReadonlyMap<string, EditorState>, name: string): Editor
   return state;
 }
 
-/** An empty stretch could not be seen, and one of a text that has changed may reach past its end. */
+/**
+ * Converts a flaw to a diagnostic. Widens an empty range so that it is visible, and clamps a stale one to the
+ * text.
+ */
 function diagnosticOf({ region, severity, message, hint }: Flaw, { doc }: EditorState): Diagnostic {
   const from = Math.min(region.start, Math.max(0, doc.length - 1));
   const to = Math.min(Math.max(region.end, from + 1), doc.length);

@@ -3,7 +3,7 @@ import { type EditorView, type PanelConstructor, showPanel } from "@codemirror/v
 
 type Question = {
   readonly label: string;
-  /** What the field holds at first; without it there is no field, and only something to read. */
+  /** The field's initial value. If it is omitted, the panel only shows a message. */
   readonly value?: string;
   readonly button: string;
 };
@@ -19,10 +19,10 @@ const shown = StateField.define<PanelConstructor | null>({
   provide: (field) => showPanel.from(field),
 });
 
-/** Lets an editor ask in a line below its text. Another file may be shown meanwhile, which ends the question. */
+/** A prompt below the editor's text. Switching files dismisses it. */
 export const questionPanel: Extension = shown;
 
-/** Asks, and returns what was typed; `undefined` where the reader closed the question. */
+/** Shows a prompt. Returns what the reader typed, or undefined if they closed it. */
 export function askBelow(view: EditorView, question: Question): Promise<string | undefined> {
   const { promise, resolve } = Promise.withResolvers<string | undefined>();
   const close = (answer: string | undefined): void => {

@@ -3,7 +3,7 @@ import { type Tag, tags } from "@lezer/highlight";
 import { type Open, type Token, tokenizeLine } from "../highlight/tokenize.ts";
 import type { Grammar, TokenClass } from "../highlight/tokens.ts";
 
-/** Tags that the editor's colours know the classes by. */
+/** The editor's highlighting tag for each token class. */
 export const tagOfClass: Readonly<Record<TokenClass, Tag>> = {
   comment: tags.comment,
   keyword: tags.keyword,
@@ -19,13 +19,13 @@ export const tagOfClass: Readonly<Record<TokenClass, Tag>> = {
 };
 
 type State = {
-  /** What is open where the line that is being read begins; what is open where it ends. */
+  /** The constructs, such as strings, that are still open from one line to the next. */
   open: Open;
   line: readonly Token[];
   next: number;
 };
 
-/** A grammar as a language of the editor: a line is tokenised at its beginning, and handed out piece by piece. */
+/** Adapts a grammar to the editor. Tokenizes each line at its start, then returns one token at a time. */
 export function tokenLanguage(grammar: Grammar): StreamLanguage<State> {
   return StreamLanguage.define<State>({
     name: grammar.name,

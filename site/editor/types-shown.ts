@@ -16,7 +16,7 @@ export type TypeAt = {
 
 export type TypeSource = (offset: number) => Promise<TypeAt | undefined>;
 
-/** Shows the type of what the pointer rests on, and by a key of what the cursor is at; the key tells it too. */
+/** Shows a name's type on hover, and on Ctrl+I, which also announces it. */
 export function typesShown(source: TypeSource, nothingKnown: string): Extension {
   const hover = hoverTooltip(async (_, offset) => {
     const found = await source(offset);
@@ -45,7 +45,7 @@ function showAtCursor(source: TypeSource, nothingKnown: string): Command {
   return (view) => {
     const { state } = view;
     void source(state.selection.main.head).then((found) => {
-      // Whatever else has changed meanwhile, such as the marks of what is wrong, it is still the answer.
+      // Other changes, such as new diagnostics, do not make the answer stale.
       const { doc, selection } = view.state;
       if (doc !== state.doc || !selection.eq(state.selection)) return;
       const told = found === undefined ? nothingKnown : textOf(found).join("\n");

@@ -18,7 +18,7 @@ const oneOf = (...words: readonly string[]) => `${start}(?:${words.join("|")})${
 
 const comment = match("#.*$", "comment");
 
-/** Where a line begins, a word can be nothing else. */
+/** At the start of a line these words are always keywords. */
 const statements: readonly Rule[] = [
   match(`^(package)${gap}(${packageName})`, ["keyword", "type"]),
   match(`^(from)${gap}(${packageName})${gap}(import)${end}`, ["keyword", "type", "keyword"]),
@@ -32,7 +32,7 @@ const statements: readonly Rule[] = [
   match(`^${lower}(?=[ \\t]*(?::[^=]*)?=(?!${operatorCharacter}))`, "function"),
 ];
 
-/** What follows tells most of these words from names. */
+/** Most of these words differ from names only by what follows them. */
 const words: readonly Rule[] = [
   match(`${oneOf("export", "exposes")}(?=[ \\t]*[(A-Za-z\`])`, "keyword"),
   match(

@@ -5,9 +5,8 @@ import { type LanguageDefinition, textMateOf } from "./textmate.ts";
 type Transformer = NonNullable<ShikiConfig["transformers"]>[number];
 
 /**
- * What a piece of code can be. The theme gives each role a colour that stands for it, and the
- * transformer below turns that colour into a class: styles live in the style sheet, where both themes
- * and the content security policy can reach them, and no element carries a `style` of its own.
+ * The highlighting roles. The theme gives each a placeholder colour, which the transformer below turns into a
+ * class. The content security policy forbids inline styles, and classes work in both themes.
  */
 const roles = [
   { name: "comment", scopes: ["comment", "punctuation.definition.comment"] },
@@ -50,7 +49,7 @@ export const codeTheme = {
       scope: [...scopes],
       settings: { foreground: colourOf(index) },
     })),
-    // Code in the hole of a string is no text.
+    // Interpolated code does not take the string's colour.
     { scope: ["meta.embedded"], settings: { foreground: plain } },
   ],
 };
@@ -91,7 +90,7 @@ export function lineNumbers(anchor: string): Transformer {
   };
 }
 
-/** The language that a file's name says it is in. */
+/** Returns the highlighting language for a file name. */
 export function codeLanguageOf(name: string): "sql" | "ts" | "plaintext" {
   if (name.endsWith(".sql")) return "sql";
   return name.endsWith(".ts") ? "ts" : "plaintext";

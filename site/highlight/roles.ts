@@ -12,7 +12,7 @@ export type Role =
   | "operator"
   | "punctuation";
 
-/** What is not told apart by colour shares a role. */
+/** Classes of the same colour share a role. */
 export const roleOfClass: Readonly<Record<TokenClass, Role>> = {
   comment: "comment",
   keyword: "keyword",

@@ -19,7 +19,7 @@ const scopes: Readonly<Record<TokenClass, string>> = {
   punctuation: "punctuation.separator",
 };
 
-/** The grammar in the form that the build's highlighter reads. */
+/** Converts a grammar to TextMate form, for the build's highlighter. */
 export function textMateOf({ name, rules }: Grammar): LanguageDefinition {
   const repository: Record<string, Pattern> = {};
   const names = new Map<readonly Rule[], string>();
@@ -27,7 +27,7 @@ export function textMateOf({ name, rules }: Grammar): LanguageDefinition {
     const known = names.get(inside);
     const key = known ?? `inside-${names.size}`;
     if (known === undefined) {
-      // Named before it is made: what stands in a string may hold a string.
+      // Register the name first, because the rules are recursive: a string can contain a string.
       names.set(inside, key);
       repository[key] = { patterns: inside.map((rule) => patternOf(rule, name, include)) };
     }

@@ -5,10 +5,10 @@ export type Token = { readonly end: number; readonly class: TokenClass | undefin
 
 type Between = Extract<Rule, { readonly tag: "between" }>;
 
-/** What is open where a line ends, outermost first. */
+/** The constructs that are open at the end of a line, outermost first. */
 export type Open = readonly Between[];
 
-/** The tokens of one line, which together cover it, and what is open after it. */
+/** Returns the tokens of one line, which together cover it, and what is open after it. */
 export function tokenizeLine(
   line: string,
   grammar: Grammar,

@@ -1,4 +1,4 @@
-/** What a piece of a text can be to a reader. */
+/** The kinds of token that highlighting distinguishes. */
 export type TokenClass =
   | "comment"
   | "keyword"
@@ -20,7 +20,7 @@ export type Rule =
   | {
       readonly tag: "match";
       readonly pattern: string;
-      /** Of all that matches, or of each group in turn where the groups cover what has a class. */
+      /** The class of the whole match, or one class for each capture group. */
       readonly token: TokenClass | readonly TokenClass[];
     }
   | {
@@ -28,9 +28,9 @@ export type Rule =
       readonly tag: "between";
       readonly begin: string;
       readonly end: string;
-      /** Of the two ends. */
+      /** The class of the two delimiters. */
       readonly ends: TokenClass;
-      /** Of what lies between and matches no rule; none where code stands in a string. */
+      /** The class of inner text that matches no rule; undefined for interpolated code. */
       readonly content: TokenClass | undefined;
       readonly inside: () => readonly Rule[];
     };

@@ -1,7 +1,9 @@
 import { accessibilityWords } from "../language/accessibility-words.ts";
-import { languageOf } from "../language/language.ts";
+import { defineWidget, pageLanguage } from "./widget/define.ts";
+import { element, say } from "./widget/elements.ts";
+import { fetchText } from "./widget/load.ts";
 
-// The report is made after the pages, from the pages: it is fetched and not rendered at build.
+// The report is generated from the built pages, so this page has to fetch it.
 
 type Report = {
   readonly axe: string;
@@ -12,31 +14,19 @@ type Report = {
   }[];
 };
 
-const words = accessibilityWords(languageOf(document.documentElement.lang));
+const words = accessibilityWords[pageLanguage];
 
-for (const host of document.querySelectorAll<HTMLElement>("accessibility-report")) {
-  void show(host, host.dataset["report"] ?? "");
-}
+defineWidget(
+  "accessibility-report",
+  (host) => void show(host).catch(() => say(host, words.absent)),
+);
 
-async function show(host: HTMLElement, address: string): Promise<void> {
-  try {
-    if (!(await isPublished(host.dataset["execution"] ?? "", address))) throw new Error("absent");
-    const report: Report = await (await fetch(address)).json();
-    const link = document.createElement("a");
-    link.href = address;
-    link.textContent = words.file;
-    host.replaceChildren(...summary(report).map(paragraph), paragraph(link));
-  } catch {
-    host.replaceChildren(paragraph(words.absent));
-  }
-}
-
-/** Whether the build that made this page says that it published the file. */
-async function isPublished(execution: string, address: string): Promise<boolean> {
-  const response = await fetch(execution);
-  if (!response.ok) return false;
-  const { files }: { readonly files: readonly { readonly name: string }[] } = await response.json();
-  return files.some(({ name }) => address.endsWith(`/${name}`));
+async function show(host: HTMLElement): Promise<void> {
+  const { report: href = "", execution = "" } = host.dataset;
+  // Not every build makes a report, so look in the list of published files first.
+  const { files }: { files: { name: string }[] } = JSON.parse(await fetchText(execution));
+  if (!files.some(({ name }) => href.endsWith(`/${name}`))) return say(host, words.absent);
+  say(host, ...summary(JSON.parse(await fetchText(href))), element("a", { href }, words.file));
 }
 
 function summary({ axe, pages }: Report): readonly string[] {
@@ -50,10 +40,4 @@ function summary({ axe, pages }: Report): readonly string[] {
     axe,
   );
   return undecided.length === 0 ? [told] : [told, `${words.undecided} ${undecided.join(", ")}`];
-}
-
-function paragraph(content: Node | string): HTMLParagraphElement {
-  const made = document.createElement("p");
-  made.append(content);
-  return made;
 }

@@ -1,33 +1,24 @@
-import { button, element } from "./element.ts";
-import { insecureReason } from "./secure-origin.ts";
+import { defineWidget } from "./widget/define.ts";
+import { button, element, fill } from "./widget/elements.ts";
+import { insecureReason } from "./widget/secure-origin.ts";
 
 /**
  * `<copy-file data-label="…" data-copied="…" data-refused="…">`: a button that copies the file of its
  * page, line by line as shown and without the numbers.
  */
-class CopyFile extends HTMLElement {
-  connectedCallback(): void {
-    const { label = "", copied = "", refused = "" } = this.dataset;
-    const said = element("span", "");
-    said.setAttribute("role", "status");
-    const copy = async () => {
-      try {
-        await navigator.clipboard.writeText(shownText());
-        said.replaceChildren(copied);
-      } catch {
-        said.replaceChildren(insecureReason() ?? refused);
-      }
-    };
-    this.replaceChildren(
-      button(label, "quiet", () => void copy()),
-      " ",
-      said,
-    );
-    this.hidden = false;
-  }
-}
-
-customElements.define("copy-file", CopyFile);
+defineWidget("copy-file", (host) => {
+  const { label = "", copied = "", refused = "" } = host.dataset;
+  const status = element("span", { role: "status" });
+  const copy = async () => {
+    try {
+      await navigator.clipboard.writeText(shownText());
+      status.replaceChildren(copied);
+    } catch {
+      status.replaceChildren(insecureReason() ?? refused);
+    }
+  };
+  fill(host, button(label, "quiet", copy), " ", status);
+});
 
 function shownText(): string {
   const lines = [...document.querySelectorAll("pre.numbered .line")].map((line) => {

@@ -1,6 +1,6 @@
 /**
- * Shows the line that says a dotted number where the number stands. Without scripts, and where the line cannot
- * be fetched, the number is a link that leads to it.
+ * Shows a dotted number's line of output when the reader presses the number. Follows its link instead if that
+ * fails.
  */
 document.addEventListener("click", async (event) => {
   const target = event.target instanceof Element ? event.target : undefined;

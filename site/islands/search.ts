@@ -1,4 +1,6 @@
-import { excerptAround, type Finder, finderOf, foundMax, type Section } from "../search/search.ts";
+import { excerptAround, finderOf, foundMax, type Section } from "../search/search.ts";
+import { element, line } from "./widget/elements.ts";
+import { fetchText, lazy, preload } from "./widget/load.ts";
 
 // The search page: fetches the sections of this language when somebody is about to type.
 
@@ -14,7 +16,7 @@ function mount(form: HTMLFormElement): void {
   form.hidden = false;
   const words = form.dataset;
   const home = words["home"] ?? "";
-  let finder: Promise<Finder> | undefined;
+  const finder = lazy(async () => finderOf(JSON.parse(await fetchText(`${home}search.json`))));
   const show = async () => {
     const query = field.value.trim();
     keepInAddress(query);
@@ -24,22 +26,15 @@ function mount(form: HTMLFormElement): void {
       return;
     }
     try {
-      finder ??= load(`${home}search.json`);
-      const found = (await finder)(query);
+      const found = (await finder())(query);
       if (field.value.trim() !== query) return;
-      status.textContent = told(found.length, words);
+      status.textContent = countText(found.length, words);
       list.replaceChildren(...found.map((section) => item(section, query, home)));
     } catch {
-      finder = undefined;
       status.textContent = words["broken"] ?? "";
     }
   };
-  field.addEventListener("focus", () => {
-    finder ??= load(`${home}search.json`);
-    finder.catch(() => {
-      finder = undefined;
-    });
-  });
+  preload(field, finder);
   field.addEventListener("input", () => void show());
   form.addEventListener("submit", (event) => {
     event.preventDefault();
@@ -49,31 +44,19 @@ function mount(form: HTMLFormElement): void {
   if (field.value !== "") void show();
 }
 
-async function load(address: string): Promise<Finder> {
-  const response = await fetch(address);
-  if (!response.ok) throw new Error(`${address}: ${response.status}`);
-  const sections: readonly Section[] = await response.json();
-  return finderOf(sections);
-}
-
-function told(count: number, words: DOMStringMap): string {
+function countText(count: number, words: DOMStringMap): string {
   if (count === 0) return words["none"] ?? "";
   const sentence = count === foundMax ? words["most"] : words["some"];
   return (sentence ?? "").replace("#", String(count));
 }
 
 function item({ address, title, heading, text }: Section, query: string, home: string) {
-  const link = document.createElement("a");
-  link.href = home + address;
-  link.textContent = heading === "" ? title : `${title}: ${heading}`;
-  const excerpt = document.createElement("p");
-  excerpt.textContent = excerptAround(text, query, excerptLength);
-  const made = document.createElement("li");
-  made.append(link, excerpt);
-  return made;
+  const label = heading === "" ? title : `${title}: ${heading}`;
+  const link = element("a", { href: home + address }, label);
+  return element("li", "", link, line(excerptAround(text, query, excerptLength)));
 }
 
-/** So that a search can be linked to, and is there again after going back. */
+/** Writes the query into the address, so that links and the back button restore it. */
 function keepInAddress(query: string): void {
   const address = new URL(location.href);
   if (query === "") address.searchParams.delete("q");

@@ -30,7 +30,7 @@ function apply(choice: Choice): void {
     if (choice === "system") localStorage.removeItem("theme");
     else localStorage.setItem("theme", choice);
   } catch {
-    // A browser that keeps nothing still shows the choice on this page.
+    // If storage is blocked, the choice still applies to this page.
   }
 }
 

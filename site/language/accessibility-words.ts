@@ -1,5 +1,3 @@
-import type { Language } from "./language.ts";
-
 const en = {
   title: "Accessibility",
   description:
@@ -109,8 +107,4 @@ const ja: AccessibilityWords = {
   ],
 };
 
-const words: Readonly<Record<Language, AccessibilityWords>> = { en, ja };
-
-export function accessibilityWords(language: Language): AccessibilityWords {
-  return words[language];
-}
+export const accessibilityWords = { en, ja };

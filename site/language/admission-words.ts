@@ -1,10 +1,9 @@
-import type { Language } from "./language.ts";
 import { inJapanese } from "./model-names.ts";
 import { independenceEn, replayEn, whyEn } from "./why-en.ts";
 import { independenceJa, replayJa, whyJa } from "./why-ja.ts";
 
 const en = {
-  /** How a rule of the model is called here. */
+  /** Translates a name from the model. */
   named: (name: string): string => name,
   verdicts: {
     admitted: "admitted",
@@ -132,9 +131,4 @@ function listed(ids: readonly string[], comma: string, last: string): string {
   return `${ids.slice(0, -1).join(comma)}${last}${ids.at(-1)}`;
 }
 
-const words: Readonly<Record<Language, AdmissionWords>> = { en, ja };
-
-/** What is said about a decided batch. */
-export function admissionWords(language: Language): AdmissionWords {
-  return words[language];
-}
+export const admissionWords = { en, ja };

@@ -181,11 +181,7 @@ const ja: BenchmarkWords = {
   },
 };
 
-const words: Readonly<Record<Language, BenchmarkWords>> = { en, ja };
-
-export function benchmarkWords(language: Language): BenchmarkWords {
-  return words[language];
-}
+export const benchmarkWords = { en, ja };
 
 const unitsInJapanese: Readonly<Record<string, string>> = {
   s: "秒",
@@ -193,7 +189,7 @@ const unitsInJapanese: Readonly<Record<string, string>> = {
   operations: "件",
 };
 
-/** What an amount is counted in, as a reader of the language writes it. */
+/** Translates a unit. */
 export function unitName(unit: string, language: Language): string {
   return language === "ja" ? (unitsInJapanese[unit] ?? unit) : unit;
 }

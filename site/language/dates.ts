@@ -15,7 +15,7 @@ const months = [
   "December",
 ];
 
-/** A calendar date such as `2026-11-30` in a reader's words, without clock, zone or locale data. */
+/** Formats a calendar date such as `2026-11-30` in a reader's words, without clock, zone or locale data. */
 export function dateInWords(date: string, language: Language): string {
   const [year, month, day] = date.split("-").map(Number);
   if (year === undefined || month === undefined || day === undefined) {

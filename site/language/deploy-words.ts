@@ -1,5 +1,3 @@
-import type { Language } from "./language.ts";
-
 const en = {
   title: "What changed since the deploy before",
   notBuilt: "These pages were rendered without a build, so there is nothing to compare them with.",
@@ -49,7 +47,4 @@ const ja: DeployWords = {
   log: "ログ",
 };
 
-/** The words about deploys and the machines that made them. */
-export function deployWords(language: Language): DeployWords {
-  return language === "ja" ? ja : en;
-}
+export const deployWords = { en, ja };

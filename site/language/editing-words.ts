@@ -1,50 +1,28 @@
-import type { Language } from "./language.ts";
-
-/** The words around an editor of several files, and around links that carry what was edited. */
-export type EditingWords = {
-  readonly copyLink: string;
-  readonly copied: string;
-  readonly linkHere: (address: string) => string;
-  readonly linkTooLong: string;
-  readonly files: string;
-  readonly keys: string;
-  readonly nothingKnown: string;
-  readonly names: {
-    readonly newName: string;
-    readonly rename: string;
-    readonly noName: string;
-    readonly notParsed: string;
-    readonly close: string;
-  };
-  readonly noFlaws: string;
-  readonly flaws: (count: number) => string;
-  readonly fragment: Readonly<Record<"version" | "too long" | "malformed", string>>;
-};
-
-const en: EditingWords = {
+const en = {
   copyLink: "Copy link",
   copied: "The link is copied. It holds everything that is set and edited here.",
-  linkHere: (address) => `The browser did not let this page copy. The link is ${address}`,
+  linkHere: (address: string) => `The browser did not let this page copy. The link is ${address}`,
   linkTooLong: "The edited texts are too long for a link.",
   files: "Files",
-  keys: "At a name: its type Ctrl+I, or rest the pointer on it; its definition F12, or Ctrl+click; another name F2. Complete a name: Ctrl+Space. Put the text in style: Shift+Alt+F. Next problem: F8. Tab leaves the editor.",
+  keys: "Show a type: Ctrl+I, or hover. Go to a definition: F12, or Ctrl+click. Rename: F2. Complete a name: Ctrl+Space. Format: Shift+Alt+F. Next problem: F8. Tab leaves the editor.",
   nothingKnown: "Nothing is known about this place.",
   names: {
     newName: "New name",
     rename: "Rename",
     noName: "There is no name at the cursor.",
-    notParsed: "The text has an error that keeps it from being read. Mend that first.",
+    notParsed: "The text has a syntax error. Fix that first.",
     close: "Close",
   },
   noFlaws: "It compiles.",
-  flaws: (count) => (count === 1 ? "1 problem" : `${count} problems`),
+  flaws: (count: number) => (count === 1 ? "1 problem" : `${count} problems`),
   fragment: {
-    version: "This link was made by another version of this page, so nothing of it was taken over.",
-    "too long":
-      "This link is longer than any that this page makes, so nothing of it was taken over.",
-    malformed: "This link is damaged, so nothing of it was taken over.",
+    version: "This link was made by another version of this page, so the page ignored it.",
+    "too long": "This link is longer than any that this page makes, so the page ignored it.",
+    malformed: "This link is damaged, so the page ignored it.",
   },
 };
+
+export type EditingWords = typeof en;
 
 const ja: EditingWords = {
   copyLink: "リンクをコピー",
@@ -70,6 +48,4 @@ const ja: EditingWords = {
   },
 };
 
-export function editingWords(language: Language): EditingWords {
-  return language === "ja" ? ja : en;
-}
+export const editingWords = { en, ja };

@@ -1,5 +1,3 @@
-import type { Language } from "./language.ts";
-
 const en = {
   title: ["Don’t trust the green light.", "Make it turn red."],
   description:
@@ -68,6 +66,4 @@ const ja: ForgeWords = {
 };
 
 /** The words around the file that a reader changes on the audit page. */
-export function forgeWords(language: Language): ForgeWords {
-  return language === "ja" ? ja : en;
-}
+export const forgeWords = { en, ja };

@@ -1,8 +1,6 @@
-import type { Language } from "./language.ts";
-
 /** A forgery that was tried: the run that tried it, and what is said of it. */
 type Attempt = {
-  /** What the button says that tries the next one; `{forged}` and `{less}` are amounts of the runs. */
+  /** The label of the button for the next attempt. `{forged}` and `{less}` are amounts from the runs. */
   readonly next: string;
   readonly says: string;
   /** A verdict before the sentence, where there is one. */
@@ -155,6 +153,4 @@ const ja: ForgeryWords = {
 };
 
 /** The words of the forgeries that a reader tries, and of the correction after them. */
-export function forgeryWords(language: Language): ForgeryWords {
-  return language === "ja" ? ja : en;
-}
+export const forgeryWords = { en, ja };

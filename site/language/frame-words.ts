@@ -1,5 +1,3 @@
-import type { Language } from "./language.ts";
-
 const en = {
   siteName: "Receipts",
   tagline: "An engineering notebook whose numbers are run, not typed.",
@@ -36,7 +34,6 @@ const en = {
   after: "Read next",
   notFound: "There is nothing at this address",
   notFoundHelp: "The page may have moved, or the link has a typing mistake.",
-  footnoteBack: "Back to the text",
 };
 
 export type FrameWords = typeof en;
@@ -77,12 +74,7 @@ const ja: FrameWords = {
   after: "次の記事",
   notFound: "このURLにページはありません",
   notFoundHelp: "ページが移動したか、リンクが間違っている可能性があります。",
-  footnoteBack: "本文へ戻る",
 };
 
-const words: Readonly<Record<Language, FrameWords>> = { en, ja };
-
-/** What stands around every page. */
-export function frameWords(language: Language): FrameWords {
-  return words[language];
-}
+/** The words of the header, footer and navigation. */
+export const frameWords = { en, ja };

@@ -1,5 +1,3 @@
-import type { Language } from "./language.ts";
-
 const en = {
   title: "Hard use",
   lede: "We damage texts, kill servers and plant faults in the programs. Each table counts what was tried, and what went wrong.",
@@ -115,8 +113,4 @@ const ja: HardUseWords = {
   },
 };
 
-const words: Readonly<Record<Language, HardUseWords>> = { en, ja };
-
-export function hardUseWords(language: Language): HardUseWords {
-  return words[language];
-}
+export const hardUseWords = { en, ja };

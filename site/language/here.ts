@@ -1,9 +1,14 @@
-import { type Language, languageOf } from "./language.ts";
+import { type Language, languageOf, languages } from "./language.ts";
 
-/** The language of the page that a component stands on, read off the route. */
+/** Returns the language of the page being rendered, from its route. */
 export function languageHere(astro: {
   readonly params: Readonly<Record<string, unknown>>;
 }): Language {
   const part = astro.params["language"];
   return languageOf(typeof part === "string" ? part : undefined);
+}
+
+/** Returns the routes of a page that exists once in each language. */
+export function languagePaths() {
+  return languages.map((language) => ({ params: { language } }));
 }

@@ -1,11 +1,9 @@
-import type { Language } from "./language.ts";
 import { inJapanese } from "./model-names.ts";
 
 const en = {
   demo: "Scenario",
   edit: "Fetch its sources",
   run: "Run it here",
-  stop: "Stop",
   reset: "Put the published files back",
   fetching: "Fetching the sources…",
   ready: "Change what you like, then run it.",
@@ -33,7 +31,6 @@ const ja: InterleaveHereWords = {
   demo: "シナリオ",
   edit: "ソースを取得する",
   run: "ここで実行する",
-  stop: "止める",
   reset: "公開中のものに戻す",
   fetching: "ソースを取得しています…",
   ready: "好きなように書き換えて、実行してください。",
@@ -56,7 +53,4 @@ const ja: InterleaveHereWords = {
   undecided: "判定できなかった性質があります。",
 };
 
-/** The words of the form that runs a scenario in the browser. */
-export function interleaveHereWords(language: Language): InterleaveHereWords {
-  return language === "ja" ? ja : en;
-}
+export const interleaveHereWords = { en, ja };

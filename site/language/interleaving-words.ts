@@ -1,12 +1,11 @@
 import type { InterleavingProperty } from "@receipts/formats/interleaving.ts";
 import type { SecondConnection } from "@receipts/formats/open-transactions.ts";
-import type { Language } from "./language.ts";
 import { inJapanese } from "./model-names.ts";
 
 type Asked = Pick<InterleavingProperty, "expect" | "moment">;
 
 const en = {
-  /** How an operation or a property of a model is called here. */
+  /** Translates a name from the model. */
   named: (name: string): string => name,
   verdicts: { holds: "holds", violated: "violated", inconclusive: "inconclusive" },
   properties: "Properties, and in how many interleavings they break or are reached",
@@ -154,7 +153,4 @@ const ja: InterleavingWords = {
   announced: (step, of, what) => `${of} ステップ中 ${step}：${what}`,
 };
 
-/** The words of everything about interleavings. */
-export function interleavingWords(language: Language): InterleavingWords {
-  return language === "ja" ? ja : en;
-}
+export const interleavingWords = { en, ja };

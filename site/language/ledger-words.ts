@@ -1,6 +1,5 @@
 import type { JournalKind, PostingKind } from "@receipts/formats/ledger-values.ts";
 import type { DeepFindings } from "@receipts/formats/verification.ts";
-import type { Language } from "./language.ts";
 
 type DeepCheck = keyof DeepFindings;
 
@@ -167,9 +166,4 @@ const ja: LedgerWords = {
   attempt: (number) => `実行の${number}番目の操作`,
 };
 
-const words: Readonly<Record<Language, LedgerWords>> = { en, ja };
-
-/** What is said about a ledger and the reports on it. */
-export function ledgerWords(language: Language): LedgerWords {
-  return words[language];
-}
+export const ledgerWords = { en, ja };

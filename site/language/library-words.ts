@@ -1,5 +1,3 @@
-import type { Language } from "./language.ts";
-
 const en = {
   title: "The library of Bosatsu",
   description:
@@ -24,9 +22,4 @@ const ja: LibraryWords = {
   describes: (name) => `パッケージ ${name} が公開する型と関数、およびその説明です。`,
 };
 
-const words: Readonly<Record<Language, LibraryWords>> = { en, ja };
-
-/** What pages say around the reference of the library. */
-export function libraryWords(language: Language): LibraryWords {
-  return words[language];
-}
+export const libraryWords = { en, ja };

@@ -1,7 +1,4 @@
-/**
- * What the models of this site call operations, rules and limits, in Japanese. Names that a reader gives to
- * something of their own stay as they are.
- */
+/** Japanese names for the operations, rules and limits of this site's models. Other names stay untranslated. */
 const japanese: Readonly<Record<string, string>> = {
   first: "1人目",
   second: "2人目",

@@ -1,5 +1,3 @@
-import type { Language } from "./language.ts";
-
 const en = {
   table: "Eight transfers between four accounts",
   move: "move",
@@ -55,6 +53,4 @@ const ja: NoLockWords = {
 };
 
 /** The words of the transfers that a reader changes. */
-export function noLockWords(language: Language): NoLockWords {
-  return language === "ja" ? ja : en;
-}
+export const noLockWords = { en, ja };

@@ -14,7 +14,7 @@ const english = [
   "ten",
 ];
 
-/** A small number as it is written in a sentence; Japanese keeps its digits. */
+/** Formats a small number as it is written in a sentence; Japanese keeps its digits. */
 export function numberInWords(number: number, language: Language): string {
   return (language === "en" ? english[number] : undefined) ?? String(number);
 }

@@ -1,12 +1,12 @@
 import type { Language } from "./language.ts";
-import type { Deed } from "./race-words.ts";
+import type { StatementWords } from "./race-words.ts";
 
-/** How the orders of one race are told. */
+/** The texts that describe the orders of one race. */
 export type OrderStory = {
   /** What is done differently in this race, as the label of its choice. */
   readonly way: string;
   readonly names: readonly string[];
-  readonly deeds: readonly Deed[];
+  readonly deeds: readonly StatementWords[];
   /** Other words for values that the tables hold. */
   readonly values?: Readonly<Record<string, string>>;
   /** The verdict on an order that fails, and why it did. The numbers are those that the writers took. */
@@ -33,7 +33,7 @@ type OrderWords = {
   readonly stories: Readonly<Record<string, OrderStory>>;
 };
 
-const deed = (starts: string, did: string, nothing = did): Deed => ({
+const deed = (starts: string, did: string, nothing = did): StatementWords => ({
   starts,
   next: did,
   did,
@@ -168,13 +168,11 @@ const ja: OrderWords = {
 };
 
 /** The words of the pictures that go through all orders of a race. */
-export function orderWords(language: Language): OrderWords {
-  return language === "ja" ? ja : en;
-}
+export const orderWords = { en, ja };
 
-/** The story of the race whose run ends with this name. Throws where there is none. */
+/** Returns the story of the race whose run ends with this name. Throws where there is none. */
 export function orderStory(language: Language, run: string): OrderStory {
-  const story = orderWords(language).stories[run.slice(run.lastIndexOf("/") + 1)];
+  const story = orderWords[language].stories[run.slice(run.lastIndexOf("/") + 1)];
   if (story === undefined) throw new Error(`site/language/order-words.ts has no story of ${run}`);
   return story;
 }

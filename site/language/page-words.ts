@@ -1,5 +1,4 @@
 import type { Verdict } from "@receipts/formats/manifest.ts";
-import type { Language } from "./language.ts";
 
 const en = {
   home: {
@@ -97,7 +96,6 @@ const en = {
     tableTitle: (runs: number) => `${runs} programs ran when this site was built`,
     lede: "Each started in an empty folder with only its listed inputs, and had to write the accepted bytes. If one had not, you would be reading the site from before.",
     tableCaption: "Runs, in the order of the manifest",
-    programs: "Program",
     wrote: "Wrote",
     checkTitle: "Check it without trusting this page",
     checkFiles:
@@ -215,7 +213,6 @@ const ja: PageWords = {
     tableTitle: (runs) => `サイトのビルド時に、${runs}件のプログラムを実行しました`,
     lede: "どのプログラムも、指定された入力だけがある空のフォルダーで実行し、承認済みの内容とバイト単位で一致することを確認しました。1件でも一致しなければ、このサイトは更新されません。",
     tableCaption: "実行の一覧（マニフェストの順）",
-    programs: "プログラム",
     wrote: "書いたもの",
     checkTitle: "このページを信用せずに検証する",
     checkFiles:
@@ -238,9 +235,5 @@ const ja: PageWords = {
   },
 };
 
-const words: Readonly<Record<Language, PageWords>> = { en, ja };
-
 /** The text of the pages that are not written in MDX. */
-export function pageWords(language: Language): PageWords {
-  return words[language];
-}
+export const pageWords = { en, ja };

@@ -1,17 +1,17 @@
 import type { RaceStory } from "./race-stories.ts";
-import type { Deed } from "./race-words.ts";
+import type { StatementWords } from "./race-words.ts";
 
 // The races of the ledger's own functions. Their statements read and write whole events, so a box says what
 // they are for and not what they found.
 
-const same = (starts: string, next: string, nothing = next): Deed => ({
+const same = (starts: string, next: string, nothing = next): StatementWords => ({
   starts,
   next,
   did: next,
   nothing,
 });
 
-const deedsEn: readonly Deed[] = [
+const deedsEn: readonly StatementWords[] = [
   same("select lock_group", "locks"),
   same("select outcome", "books it"),
   same("select place, journal", "books it"),
@@ -23,7 +23,7 @@ const deedsEn: readonly Deed[] = [
   same("insert into diary", "writes"),
 ];
 
-const deedsJa: readonly Deed[] = [
+const deedsJa: readonly StatementWords[] = [
   same("select lock_group", "グループをロック"),
   same("select outcome", "仕訳を追加"),
   same("select place, journal", "仕訳を追加"),

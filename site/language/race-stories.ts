@@ -1,7 +1,7 @@
 import type { Language } from "./language.ts";
 import { storiesEn } from "./race-stories-en.ts";
 import { storiesJa } from "./race-stories-ja.ts";
-import type { Deed, Failing } from "./race-words.ts";
+import type { Failing, StatementWords } from "./race-words.ts";
 
 /** A column of the committed tables that a picture shows beside the turns. */
 export type Watched = {
@@ -12,10 +12,10 @@ export type Watched = {
   readonly where?: string;
 };
 
-/** How one race is told, where the words for all races say too little. */
+/** Texts for one race, which replace the generic ones. */
 export type RaceStory = {
   /** Words for its statements, looked at before those for all races. */
-  readonly deeds?: readonly Deed[];
+  readonly deeds?: readonly StatementWords[];
   readonly failing: Failing;
   /** A sentence on an order that broke the rule, and one on an order that kept it. */
   readonly broken: string;
@@ -23,7 +23,7 @@ export type RaceStory = {
   readonly watched?: readonly Watched[];
 };
 
-/** The story of the race whose run ends with this name, such as `last-ticket`. */
+/** Returns the story of the race whose run ends with this name, such as `last-ticket`. */
 export function raceStory(language: Language, run: string): RaceStory | undefined {
   const stories = language === "ja" ? storiesJa : storiesEn;
   return stories[run.slice(run.lastIndexOf("/") + 1)];

@@ -1,8 +1,6 @@
-import type { Language } from "./language.ts";
-
 /** A statement in as few words as a box holds. `#` stands for the values that it read. */
-export type Deed = {
-  /** The statement begins so. */
+export type StatementWords = {
+  /** The prefix of the statements that this describes. */
   readonly starts: string;
   /** What it is about to do. */
   readonly next: string;
@@ -11,7 +9,7 @@ export type Deed = {
   readonly nothing: string;
 };
 
-const same = (starts: string, next: string, nothing = next): Deed => ({
+const same = (starts: string, next: string, nothing = next): StatementWords => ({
   starts,
   next,
   did: next,
@@ -95,7 +93,7 @@ const en = {
     same("commit", "commits"),
     same("rollback", "gives up"),
     same("", "goes on"),
-  ] as readonly Deed[],
+  ] as readonly StatementWords[],
   table: "In how many orders each anomaly happens. Press a cell to play it.",
   anomaly: "Anomaly",
   never: "never",
@@ -104,7 +102,7 @@ const en = {
   badLink: "The link names turns that cannot be taken here, so this begins at the start.",
 };
 
-/** What the orders do that break the rule, as the end of a sentence about one of them, or about many. */
+/** The end of a sentence about failing orders, in singular and plural. */
 export type Failing = { readonly one: string; readonly many: string };
 
 export type RaceWords = typeof en;
@@ -182,6 +180,4 @@ const ja: RaceWords = {
 };
 
 /** The words of the race that a reader steps through. */
-export function raceWords(language: Language): RaceWords {
-  return language === "ja" ? ja : en;
-}
+export const raceWords = { en, ja };

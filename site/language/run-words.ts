@@ -1,5 +1,4 @@
 import type { Verdict } from "@receipts/formats/manifest.ts";
-import type { Language } from "./language.ts";
 
 const en = {
   verdicts: {
@@ -150,9 +149,4 @@ const ja: RunWords = {
   },
 };
 
-const words: Readonly<Record<Language, RunWords>> = { en, ja };
-
-/** What is said about runs and the files around them. */
-export function runWords(language: Language): RunWords {
-  return words[language];
-}
+export const runWords = { en, ja };

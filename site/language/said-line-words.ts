@@ -1,5 +1,3 @@
-import type { Language } from "./language.ts";
-
 const en = {
   title: "Where this number is written",
   printed: "The run printed:",
@@ -20,9 +18,5 @@ const ja: SaidLineWords = {
   close: "閉じる",
 };
 
-const words: Readonly<Record<Language, SaidLineWords>> = { en, ja };
-
 /** What is said around the line that a number was read from. */
-export function saidLineWords(language: Language): SaidLineWords {
-  return words[language];
-}
+export const saidLineWords = { en, ja };

@@ -3,7 +3,7 @@ export type Sentence = readonly (string | { readonly strong: string })[];
 
 export const strong = (text: string): { readonly strong: string } => ({ strong: text });
 
-/** The sentence with the parts set off where they appear, an earlier part before a later one. */
+/** Emphasises the parts in a sentence. Earlier parts take precedence. */
 export function emphasised(sentence: string, parts: readonly string[]): Sentence {
   const [part, ...others] = parts;
   if (part === undefined) return [sentence];

@@ -1,7 +1,4 @@
-import type { Language } from "./language.ts";
-
 const en = {
-  sources: "Sources",
   description: (path: string) =>
     `${path}, line by line, with its digest and the runs that read it.`,
   readBy: "Read by",
@@ -16,7 +13,6 @@ const en = {
 export type SourceWords = typeof en;
 
 const ja: SourceWords = {
-  sources: "ソース",
   description: (path) => `${path} の全行と、そのダイジェスト、これを読む実行。`,
   readBy: "これを読む実行",
   notRead:
@@ -27,7 +23,4 @@ const ja: SourceWords = {
   notCopied: "ブラウザーがコピーを許可しませんでした。",
 };
 
-/** The words of the pages of files. */
-export function sourceWords(language: Language): SourceWords {
-  return language === "ja" ? ja : en;
-}
+export const sourceWords = { en, ja };

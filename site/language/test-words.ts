@@ -1,5 +1,3 @@
-import type { Language } from "./language.ts";
-
 const en = {
   table: "Test packages: what each is about, how many assertions hold and how many do not",
   package: "Package",
@@ -24,9 +22,4 @@ const ja: TestWords = {
   list: (names) => names.join("、"),
 };
 
-const words: Readonly<Record<Language, TestWords>> = { en, ja };
-
-/** What is said about tests and what they found. */
-export function testWords(language: Language): TestWords {
-  return words[language];
-}
+export const testWords = { en, ja };

@@ -6,7 +6,7 @@ import {
 } from "@receipts/formats/admission-sentences.ts";
 import { emphasised, type Sentence, strong } from "./sentence.ts";
 
-/** Why an operation was not admitted, in the sentences that the command line prints; none for others. */
+/** Returns why an operation was not admitted, in the sentences that the command line prints; none for others. */
 export function whyEn(
   operation: AdmissionOperation,
   admission: Pick<Admission, "replay">,
@@ -28,14 +28,14 @@ export function whyEn(
   }
 }
 
-/** What the replay found, in the sentence that the command line prints. */
+/** Returns what the replay found, in the sentence that the command line prints. */
 export function replayEn(replay: Admission["replay"]): Sentence {
   const { drift } = replay;
   const parts = drift === null ? [] : ["Model drift", drift.id ?? "", drift.key];
   return emphasised(replaySentence(replay), parts);
 }
 
-/** On which keys the whole batch depends on its order, in the sentences that the command line prints. */
+/** Returns a sentence for each key on which the order of the batch matters. */
 export function independenceEn({ keys }: Pick<Admission, "keys">): readonly Sentence[] {
   return independenceSentences({ keys }).map((sentence) => [sentence]);
 }

@@ -8,7 +8,7 @@ import { changeOf, dependences, endsOf } from "@receipts/formats/admission-sente
 import { inJapanese } from "./model-names.ts";
 import { type Sentence, strong } from "./sentence.ts";
 
-/** Why an operation was not admitted; none for an admitted one. */
+/** Returns why an operation was not admitted; none for an admitted one. */
 export function whyJa(operation: AdmissionOperation): readonly Sentence[] {
   switch (operation.verdict) {
     case "admitted":
@@ -115,7 +115,7 @@ const orderNames = {
   refused: "拒否される操作の確認",
 } as const;
 
-/** What the replay found, in one sentence. */
+/** Returns what the replay found, in one sentence. */
 export function replayJa({ status, orders, steps, subsets, drift }: Admission["replay"]): Sentence {
   if (drift !== null) {
     const { order, step, id, operation, key, expected, got, position } = drift;
@@ -141,7 +141,7 @@ export function replayJa({ status, orders, steps, subsets, drift }: Admission["r
   ];
 }
 
-/** On which keys the whole batch depends on its order. */
+/** Returns a sentence for each key on which the order of the batch matters. */
 export function independenceJa({ keys }: Pick<Admission, "keys">): readonly Sentence[] {
   return dependences(keys).map(({ key, initial, initialAtLeast, initialAtMost }) => {
     const ends = [

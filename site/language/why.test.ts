@@ -19,7 +19,7 @@ const plain = (of: Sentence) =>
   of.map((part) => (typeof part === "string" ? part : part.strong)).join("");
 
 test("the page says of a refusal what the command line says, and sets off the rule", () => {
-  const { why } = admissionWords("en");
+  const { why } = admissionWords.en;
   for (const admission of accepted) {
     for (const operation of admission.operations) {
       const said = why(operation, admission);
@@ -40,7 +40,7 @@ test("parts are set off wherever they stand, and what is not there is passed ove
 });
 
 test("an exact best is called the most, by table and by sorted prefix; a bound is called a bound", () => {
-  const words = admissionWords("en").rounds;
+  const words = admissionWords.en.rounds;
   const text = (proof: "table" | "sorted prefix" | "bound") => {
     const best = { size: 2, proof };
     const price = { admitted: 1, arrivalSerial: 1, bestAnyOrder: best, bestFixedOrder: best };

@@ -1,8 +1,8 @@
 import { place, type TreeFile, type TreeNode, walk } from "./tree.ts";
 
 /**
- * Remark plugin: tells every component used in a page where it stands, as its attribute `where`, so
- * that a component which cannot find its data names the author's line and not its own.
+ * Returns a remark plugin that passes each component its file and line as `where`, so that errors point at
+ * the author's text.
  */
 export function componentPositions(): (tree: TreeNode, file: TreeFile) => void {
   return (tree, file) => {

@@ -4,8 +4,8 @@ const charactersPerMinute = 600;
 const wordsPerMinute = 240;
 
 /**
- * Minutes that a text takes to read, at least one. Han, kana and Hangul are counted by character and
- * everything else by word, run by run, so that one foreign word does not change the measure of a page.
+ * Estimates the reading time in minutes, at least one. Counts Han and kana by character and everything else
+ * by word.
  */
 export function minutesToRead(text: string): number {
   const characters = text.match(/[\p{Script=Han}\p{Script=Hiragana}\p{Script=Katakana}ー]/gu) ?? [];
@@ -19,7 +19,7 @@ export function minutesToRead(text: string): number {
   );
 }
 
-/** Remark plugin: puts the minutes into the page's frontmatter. Code is looked at, not read. */
+/** Returns a remark plugin that puts the reading time into the frontmatter. Code blocks do not count. */
 export function readingTime(): (tree: TreeNode, file: TreeFile) => void {
   return (tree, file) => {
     const texts: string[] = [];

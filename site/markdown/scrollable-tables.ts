@@ -1,9 +1,6 @@
 import type { TreeNode } from "./tree.ts";
 
-/**
- * Rehype plugin: puts each table into a frame of its own, which scrolls sideways where a page may
- * not, and can be reached and moved by keyboard.
- */
+/** Returns a rehype plugin that wraps each table in a box that scrolls sideways, by keyboard too. */
 export function scrollableTables(): (tree: TreeNode) => void {
   return frameTables;
 }

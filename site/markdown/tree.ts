@@ -28,7 +28,7 @@ export function walk(node: TreeNode, visit: (node: TreeNode) => boolean | undefi
   for (const child of node.children ?? []) walk(child, visit);
 }
 
-/** `content/posts/en/x.mdx:12`, or without the line where a node has none. */
+/** Returns a node's position, such as `content/posts/en/x.mdx:12`. Omits the line if it is unknown. */
 export function place(file: TreeFile, node: TreeNode): string {
   const path = repositoryPath(file.path ?? "a page");
   const line = node.position?.start.line;

@@ -2,13 +2,13 @@ import { attributesOf, type Markup } from "./markup.ts";
 
 const voidTags: ReadonlySet<string> = new Set(["br", "hr", "input"]);
 
-/** The markup as HTML; every text in it is text and never markup. */
+/** Renders markup as HTML and escapes every text in it. */
 export function htmlOf(markup: Markup): string {
   if (markup === undefined) return "";
   if (typeof markup === "string") return escaped(markup);
   if (!("tag" in markup)) return markup.reduce<string>((html, piece) => html + htmlOf(piece), "");
   const { tag, children } = markup;
-  const attributes = attributesOf(markup).map(([name, value]) =>
+  const attributes = attributesOf(markup.attributes).map(([name, value]) =>
     value === "" ? ` ${name}` : ` ${name}="${escaped(value)}"`,
   );
   const opening = `<${tag}${attributes.join("")}>`;

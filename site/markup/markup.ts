@@ -18,19 +18,15 @@ export function element(
   return { tag, attributes, children };
 }
 
-/** The attributes that are there, as text. */
-export function attributesOf({
-  attributes,
-}: MarkupElement): readonly (readonly [string, string])[] {
+/** Returns the attributes that are set, as pairs of name and text. */
+export function attributesOf(attributes: Attributes): readonly (readonly [string, string])[] {
   return Object.entries(attributes).flatMap(([name, value]) => {
     if (value === undefined || value === false) return [];
     return [[name, value === true ? "" : String(value)] as const];
   });
 }
 
-/** What stands between the tags, without layers of lists. */
-export function flatten(markup: Markup): readonly (string | MarkupElement)[] {
-  if (markup === undefined) return [];
-  if (typeof markup === "string" || "tag" in markup) return [markup];
-  return markup.flatMap(flatten);
+/** Returns a verdict as a word, to which the style sheet adds a shape and a colour. */
+export function mark(verdict: string, word: string): MarkupElement {
+  return element("span", { class: `mark ${verdict}` }, word);
 }

@@ -1,12 +1,12 @@
 import type { APIRoute } from "astro";
 import { fileLink } from "../language/links.ts";
 
-/** Crawlers read it at the root of a host and nowhere else: a site below one has none. */
+/** Generates the file only for a site at the root of its host, since crawlers look nowhere else. */
 export function getStaticPaths() {
   return fileLink("") === "/" ? [{ params: { robots: "robots" } }] : [];
 }
 
-/** Everything may be read, and here is the list of it. */
+/** Allows all crawling and names the sitemap. */
 export const GET: APIRoute = ({ site }) => {
   const list = new URL(fileLink("sitemap-index.xml"), site).href;
   return new Response(`User-agent: *\nAllow: /\nSitemap: ${list}\n`);

@@ -1,6 +1,6 @@
 import { benchmarkText } from "../data/benchmark.ts";
 
-/** The measurement that the page shows, byte for byte. It stands in no list of audited files. */
+/** Serves the checked-in file unchanged. The audit does not cover it. */
 export function GET(): Response {
   return new Response(benchmarkText());
 }

@@ -81,7 +81,7 @@ const rowGap = 16;
 const startWidth = 16;
 const limitWidths = { wide: 62, terse: 40 };
 
-/** Lays out one band a key, all on the same scale, from the top down. */
+/** The part of an admission that the bands show, one band for each key. */
 type Drawn = Pick<Admission, "keys" | "operations">;
 
 export function escrowBands(admission: Drawn, frame: BandFrame): BandPicture {
@@ -110,7 +110,7 @@ function refusalsByKey(admission: Drawn): ReadonlyMap<string, readonly Refusal[]
   return Map.groupBy(refusals, ({ why }) => why.key);
 }
 
-/** From where a refused operation starts, through its limit, to where it would have ended. */
+/** Returns the balances at which a refused operation would start and end. */
 function reach({ why }: Refusal): { readonly from: bigint; readonly to: bigint } {
   const limit = BigInt(why.limit);
   const direction = why.heldBy.side === "debits" ? 1n : -1n;
@@ -172,7 +172,7 @@ function rowOf(key: AdmissionKey, refusals: readonly Refusal[], drawing: Drawing
   };
 }
 
-/** The side of a limit on which its words meet neither the edge nor the label of the start. */
+/** Returns the side of a limit on which its label avoids the edge and the start's label. */
 function wordsSide(x: number, start: number, frame: BandFrame): "left" | "right" {
   const width = frame.terse ? limitWidths.terse : limitWidths.wide;
   const leavesFrame = x + width > frame.width;
@@ -180,7 +180,7 @@ function wordsSide(x: number, start: number, frame: BandFrame): "left" | "right"
   return leavesFrame || meetsStart ? "left" : "right";
 }
 
-/** Debits go left from the start, credits right, in arrival order. */
+/** Lays out a band's pieces in arrival order: debits leftwards from the start, credits rightwards. */
 function piecesOf(
   key: AdmissionKey,
   side: "debits" | "credits",

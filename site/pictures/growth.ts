@@ -4,7 +4,7 @@ import { amountText } from "@receipts/formats/benchmark-texts.ts";
 /** How large a picture is drawn, in the units of its view box. */
 export type GrowthFrame = {
   readonly width: number;
-  /** Of the field that the lines lie in. */
+  /** The height of the plot area. */
   readonly field: number;
   /** Room at the left for amounts. */
   readonly gutter: number;
@@ -13,7 +13,7 @@ export type GrowthFrame = {
 export const wideGrowth: GrowthFrame = { width: 720, field: 250, gutter: 76 };
 export const narrowGrowth: GrowthFrame = { width: 340, field: 220, gutter: 62 };
 
-/** A line across the field, at an amount that is easily read. */
+/** A tick at a round value. */
 type GrowthTick = { readonly at: number; readonly text: string };
 
 export type GrowthPoint = {
@@ -37,10 +37,10 @@ export type GrowthPicture = {
 
 const top = 12;
 const edge = 14;
-/** From the field to the sizes, from there to what they count, and from one name to the next. */
+/** Offsets below the plot area of the tick labels, axis title and legend, and the legend's line height. */
 const belowField = { sizes: 18, along: 38, names: 64, name: 20 };
 
-/** Where what the sizes count is said. */
+/** Returns the y coordinate of the horizontal axis title. */
 export function alongY({ field }: Pick<GrowthPicture, "field">): number {
   return field.bottom + belowField.along;
 }
@@ -80,7 +80,7 @@ export function growthPicture(
   };
 }
 
-/** Where the amounts below the field stand. */
+/** Returns the y coordinate of the horizontal axis labels. */
 export function sizesY({ field }: Pick<GrowthPicture, "field">): number {
   return field.bottom + belowField.sizes;
 }
@@ -91,7 +91,7 @@ type LogScale = {
   readonly high: number;
 };
 
-/** From the lowest amount at `from` to the highest at `to`, equal factors equally far apart. */
+/** Returns a logarithmic scale that maps the lowest amount to `from` and the highest to `to`. */
 function logScale(
   amounts: readonly number[],
   { from, to }: { readonly from: number; readonly to: number },
@@ -108,14 +108,14 @@ function logScale(
   };
 }
 
-/** Powers of ten from `low` to `high`; where there are few, twice and five times them as well. */
+/** Returns powers of ten from `low` to `high`; where there are few, twice and five times them as well. */
 export function roundAmounts(low: number, high: number): readonly number[] {
   const first = Math.floor(Math.log10(low));
   const last = Math.ceil(Math.log10(high));
   const powers = Array.from({ length: last - first + 1 }, (_, at) => first + at);
   const within = (amounts: readonly number[]) =>
     amounts.filter((amount) => amount >= low && amount <= high);
-  // A negative power as one over ten: multiplying by 0.1 would leave dust in the digits.
+  // Divide for negative powers: multiplying by 0.1 adds rounding errors.
   const scaled = (power: number, digit: number) =>
     power < 0 ? digit / 10 ** -power : digit * 10 ** power;
   const tens = within(powers.map((power) => scaled(power, 1)));

@@ -1,10 +1,10 @@
-/** Where whole numbers of any size lie on a line of `width` units that begins at `left`. */
+/** Maps an integer of any size to a coordinate. */
 export type Scale = (value: bigint) => number;
 
 const fineness = 100_000n;
 
 /**
- * A linear scale from `low` to `high`. The amounts themselves never become floating point numbers,
+ * Returns a linear scale from `low` to `high`. The amounts themselves never become floating point numbers,
  * only their share of the line does, so that equal inputs give equal pictures everywhere.
  */
 export function scaleBetween(
@@ -19,7 +19,7 @@ export function scaleBetween(
   };
 }
 
-/** The smallest and the largest of some amounts. Throws when there is none. */
+/** Returns the smallest and the largest of some amounts. Throws when there is none. */
 export function extremes(values: readonly bigint[]): {
   readonly low: bigint;
   readonly high: bigint;

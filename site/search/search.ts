@@ -1,7 +1,7 @@
 import MiniSearch from "minisearch";
 import { isJapanese, tokensOf, tokensOfQuery } from "./tokens.ts";
 
-/** A part of a page that can be found: what stands below one heading. */
+/** The unit of search: the text below one heading. */
 export type Section = {
   /** With its anchor, if it has one. */
   readonly address: string;
@@ -10,17 +10,17 @@ export type Section = {
   /** Empty for what stands above the first heading. */
   readonly heading: string;
   readonly text: string;
-  /** What it was called before, or is called in its address. */
+  /** Further search terms: earlier headings and the words of the anchor. */
   readonly also?: string;
 };
 
 /** Finds sections, the best first. */
 export type Finder = (query: string) => readonly Section[];
 
-/** How many are shown at most; a page that shows as many says that there may be more. */
+/** The most results to show. */
 export const foundMax = 20;
 
-/** An index over the sections; it is small enough to be made where it is used. */
+/** Builds the search index, which is small enough to build in the browser. */
 export function finderOf(sections: readonly Section[]): Finder {
   const index = new MiniSearch<Section & { readonly id: number }>({
     fields: ["title", "heading", "also", "text"],
@@ -55,7 +55,7 @@ function isProse(section: Section | undefined): boolean {
   return section !== undefined && /^(blog|demos|notes)\/./.test(section.address);
 }
 
-/** Some text around the first place where a part of the query stands; the text's start otherwise. */
+/** Returns the text around the first match of the query, or the start of the text. */
 export function excerptAround(text: string, query: string, length: number): string {
   const low = text.toLowerCase();
   const places = tokensOfQuery(query)

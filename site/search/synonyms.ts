@@ -31,7 +31,7 @@ const terms: readonly (readonly string[])[] = [
 const adopted = new Map(terms.flatMap(([word = "", ...others]) => others.map((it) => [it, word])));
 const others = new RegExp([...adopted.keys()].sort((a, b) => b.length - a.length).join("|"), "g");
 
-/** The text with every other word for a term replaced by the one that the pages use. */
+/** Returns the text with every other word for a term replaced by the one that the pages use. */
 export function withAdoptedTerms(text: string): string {
   return text.replace(others, (word) => adopted.get(word) ?? word);
 }

@@ -8,9 +8,8 @@ const written = new RegExp(
 const japanese = new RegExp(`^[${japaneseLetter}]`, "u");
 
 /**
- * What a text is found by. Words are kept whole, in lower case. Japanese has no spaces between words,
- * so a stretch of it is cut into all its pairs of neighbouring characters; its last character stands
- * alone as well, since a pair that begins with it does not exist.
+ * Returns the index terms of a text: whole words in lower case and, for Japanese, which has no spaces, each
+ * pair of adjacent characters plus the last character.
  */
 export function tokensOf(text: string): readonly string[] {
   return stretches(text).flatMap((stretch) =>
@@ -18,7 +17,7 @@ export function tokensOf(text: string): readonly string[] {
   );
 }
 
-/** What a query asks for: the pairs of each Japanese stretch, or the one character that it has. */
+/** Returns the terms of a query. Japanese is split into character pairs, unless it is a single character. */
 export function tokensOfQuery(query: string): readonly string[] {
   return stretches(query).flatMap((stretch) =>
     isJapanese(stretch) && stretch.length > 1 ? pairs(stretch) : [stretch],

@@ -18,13 +18,13 @@ type Words = AdmissionWords["bands"];
 type Setting = {
   readonly frame: BandFrame;
   readonly words: Words;
-  /** Unique on the page: names inside the picture begin with it. */
+  /** The prefix of the picture's ids, unique on the page. */
   readonly name: string;
 };
 
 const middle = bandTop + bandHeight / 2;
 
-/** The bands as SVG. Without colours of its own: the style sheet has them, for both themes. */
+/** Renders the picture as SVG. The style sheet supplies the colours for both themes. */
 export function bandPicture(
   admission: Pick<Admission, "keys" | "operations">,
   setting: Setting,
@@ -102,7 +102,7 @@ function excessLines(
   ];
 }
 
-/** Where a picture is too small for names inside the band, they stand below it. */
+/** Lists the operations below a band that is too small for their names. */
 function listsBelow({ key, listY }: BandRow, left: number, words: Words): Markup {
   const items = (list: readonly { id: string; amount: string }[]) =>
     list.map(({ id, amount }) => `${id} ${amount}`);
@@ -132,7 +132,7 @@ function textAt(name: string, { x, y, anchor }: Place, text: string): MarkupElem
   return element("text", { class: name, x, y, "text-anchor": anchor }, text);
 }
 
-/** A line across a band. */
+/** Draws a line across a band. */
 function stroke(name: string, x: number): MarkupElement {
   const y2 = bandTop + bandHeight + 6;
   return element("line", { class: name, x1: x, x2: x, y1: bandTop - 6, y2 });

@@ -3,9 +3,18 @@ import type { AdmissionWords } from "../language/admission-words.ts";
 import { element, type Markup, type MarkupElement } from "../markup/markup.ts";
 import { narrowFrame, wideFrame } from "../pictures/escrow-bands.ts";
 import { bandPicture } from "./band-picture.ts";
-import { scrollable } from "./scrollable.ts";
+import {
+  cell,
+  columnHead,
+  numberCell,
+  numberHead,
+  row,
+  rowHead,
+  scrollable,
+  table,
+} from "./table.ts";
 
-/** The escrow bands in two sizes, of which the style sheet shows one, and as a table. */
+/** Renders the escrow bands in two sizes, of which the style sheet shows one, and as a table. */
 export function bands(
   admission: Pick<Admission, "keys" | "operations">,
   { bands: words }: AdmissionWords,
@@ -23,36 +32,20 @@ export function bands(
       "details",
       { class: "file" },
       element("summary", {}, words.asTable),
-      scrollable(words.title, [bandTable(admission, words)]),
+      scrollable(words.title, bandTable(admission, words)),
     ),
   );
 }
 
 function bandTable({ keys }: Pick<Admission, "keys">, words: AdmissionWords["bands"]): Markup {
-  const number = (name: string) => element("th", { scope: "col", class: "number" }, name);
-  const head = [
-    element("th", { scope: "col" }, words.key),
-    [words.initial, words.low, words.high, words.final].map(number),
-    element("th", { scope: "col" }, words.limits),
-  ];
+  const numbers = [words.initial, words.low, words.high, words.final];
+  const head = [columnHead(words.key), numbers.map(numberHead), columnHead(words.limits)];
   const rows = keys.map(({ key, initial, final, interval, bounds }) => {
     const limits = bounds.map(({ name, kind, limit }) =>
       kind === "at_least" ? words.atLeast(name, limit) : words.atMost(name, limit),
     );
-    return element(
-      "tr",
-      {},
-      element("th", { scope: "row" }, element("code", {}, key)),
-      [initial, interval.low, interval.high, final].map((it) =>
-        element("td", { class: "number" }, it),
-      ),
-      element("td", {}, limits.join("; ")),
-    );
+    const amounts = [initial, interval.low, interval.high, final].map(numberCell);
+    return row(rowHead(element("code", {}, key)), amounts, cell(limits.join("; ")));
   });
-  return element(
-    "table",
-    {},
-    element("thead", {}, element("tr", {}, head)),
-    element("tbody", {}, rows),
-  );
+  return table({ head, rows });
 }

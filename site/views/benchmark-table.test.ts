@@ -4,7 +4,7 @@ import { benchmarkWords } from "../language/benchmark-words.ts";
 import { htmlOf } from "../markup/html.ts";
 import { benchmarkTable } from "./benchmark-table.ts";
 
-const reader = { language: "en", words: benchmarkWords("en") } as const;
+const reader = { language: "en", words: benchmarkWords.en } as const;
 const spread = { median: 10, low: 9, high: 12 };
 
 function figure(outcome: BenchmarkFigure["outcome"], limit?: number): BenchmarkFigure {

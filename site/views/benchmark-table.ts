@@ -6,13 +6,13 @@ import type {
 import { amountIn, ratioText, targetText } from "@receipts/formats/benchmark-texts.ts";
 import { type BenchmarkWords, unitName } from "../language/benchmark-words.ts";
 import type { Language } from "../language/language.ts";
-import { element, type Markup, type MarkupElement } from "../markup/markup.ts";
+import { element, type Markup, type MarkupElement, mark } from "../markup/markup.ts";
 import { codeInText } from "./code-in-text.ts";
-import { scrollable } from "./scrollable.ts";
+import { scrollable } from "./table.ts";
 
 type Reader = { readonly language: Language; readonly words: BenchmarkWords };
 
-/** A row a figure: what was measured, beside what, and whether that is as wanted. */
+/** Renders a row for each figure, with its measurement, reference and target. */
 export function benchmarkTable(
   title: string,
   figures: readonly BenchmarkFigure[],
@@ -37,7 +37,6 @@ export function benchmarkTable(
   return element("div", { class: "wide" }, scrollable(title, [table]));
 }
 
-/** The name of a figure's row on the page. */
 function figureAnchor(id: string): string {
   return id.replaceAll("/", "-");
 }
@@ -46,7 +45,7 @@ function row(figure: BenchmarkFigure, { language, words }: Reader): Markup {
   const { id, title, better, reference, target, outcome } = figure;
   const unit = unitName(figure.unit, language);
   const measured = outcome.status === "measured" ? outcome : undefined;
-  // On a phone a cell stands under its name, and the head of the table is only heard.
+  // On a phone each cell shows its column's name, and only screen readers get the table's head.
   const { columns } = words;
   const cell = (column: string, ...content: readonly Markup[]) =>
     element("td", { role: "cell", class: "number", "data-column": column }, ...content);
@@ -84,12 +83,10 @@ function verdict(outcome: BenchmarkFigure["outcome"], words: BenchmarkWords): Ma
   if (outcome.status === "unavailable") {
     const { why, detail } = outcome;
     return [
-      element("span", { class: "mark unavailable" }, words.unavailable),
+      mark("unavailable", words.unavailable),
       `: ${words.reasons[why]}${detail === null ? "" : ` (${detail})`}`,
     ];
   }
   if (outcome.met === null) return undefined;
-  return outcome.met
-    ? element("span", { class: "mark good" }, words.met)
-    : element("span", { class: "mark bad" }, words.missed);
+  return outcome.met ? mark("good", words.met) : mark("bad", words.missed);
 }

@@ -1,14 +1,15 @@
 import { forgeryWords } from "../language/forgery-words.ts";
 import type { Language } from "../language/language.ts";
 import { element, type Markup } from "../markup/markup.ts";
+import { columnHead, row, rowHead, table } from "./table.ts";
 import { signedYen } from "./yen.ts";
 
 /** What one journal gives each member, in the order of the members. */
 export type Nets = readonly bigint[];
 
 /**
- * The three journals of a corrected bill that the last member paid and all share equally. Prices are multiples of
- * their number, so nothing is rounded.
+ * Returns the three journals of a corrected bill that the last member paid and all share equally. Prices are
+ * multiples of `members`, so nothing is rounded.
  */
 export function correctionOf(typed: bigint, real: bigint, members: number): readonly Nets[] {
   const netsOf = (price: bigint) =>
@@ -19,39 +20,22 @@ export function correctionOf(typed: bigint, real: bigint, members: number): read
   return [netsOf(typed), netsOf(typed).map((net) => -net), netsOf(real)];
 }
 
-/** The journals as a table: each row adds up to zero, each column to what its member is owed. */
+/** Renders the journals as a table: each row adds up to zero, each column to what its member is owed. */
 export function correctionTable(
   journals: readonly Nets[],
   names: readonly string[],
   language: Language,
 ): Markup {
-  const { correction: words } = forgeryWords(language);
-  const head = (text: string | undefined, scope = "col") => element("th", { scope }, text);
-  const row = (title: string | undefined, nets: Nets) => [
-    head(title, "row"),
-    nets.map((net) => element("td", { class: "amount" }, signedYen(net))),
-    element("td", { class: "amount zero" }, signedYen(sumOf(nets))),
-  ];
+  const { correction: words } = forgeryWords[language];
+  const amount = (net: bigint, name = "amount") => element("td", { class: name }, signedYen(net));
+  const netRow = (title: string | undefined, nets: Nets) =>
+    row([rowHead(title), nets.map((net) => amount(net)), amount(sumOf(nets), "amount zero")]);
   const owed = names.map((_, member) => sumOf(journals.map((nets) => nets[member] ?? 0n)));
-  return [
-    element(
-      "thead",
-      {},
-      element(
-        "tr",
-        {},
-        head(words.journal),
-        names.map((it) => head(it)),
-        head(words.sum),
-      ),
-    ),
-    element(
-      "tbody",
-      {},
-      journals.map((nets, at) => element("tr", {}, row(words.rows[at], nets))),
-    ),
-    element("tfoot", {}, element("tr", {}, row(words.owed, owed))),
-  ];
+  return table({
+    head: [words.journal, ...names, words.sum].map(columnHead),
+    rows: journals.map((nets, at) => netRow(words.rows[at], nets)),
+    foot: netRow(words.owed, owed),
+  }).children;
 }
 
 function sumOf(amounts: readonly bigint[]): bigint {

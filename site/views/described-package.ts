@@ -1,6 +1,6 @@
 import type { PackageReference } from "@receipts/formats/reference.ts";
 
-/** Where the page of a package is, without language: `library/yichus/spec`. */
+/** Returns the path of a package's page, without the language: `library/yichus/spec`. */
 export function packagePath(name: string): string {
   return `library/${name.toLowerCase()}`;
 }

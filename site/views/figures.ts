@@ -7,7 +7,7 @@ export type ShowFigure = (pointer: string, kind?: "number" | "count") => Markup;
 
 type Shown = { readonly at: string; readonly label: string };
 
-/** How many writes are saved. */
+/** Renders how many writes are saved. */
 export function writeRounds(words: AdmissionWords["rounds"], show: ShowFigure): MarkupElement {
   return figureList(
     [
@@ -18,7 +18,7 @@ export function writeRounds(words: AdmissionWords["rounds"], show: ShowFigure): 
   );
 }
 
-/** What independence of order costs. A size that is only a bound is said to be one. */
+/** Renders the cost of order independence. Labels sizes that are only upper bounds. */
 export function priceFigures(
   price: AdmissionPrice,
   words: AdmissionWords["rounds"],
@@ -42,7 +42,7 @@ export function priceFigures(
   );
 }
 
-/** Each component that was left to the search: what was asked, what was found, in which order. */
+/** Renders each searched component: its properties, its candidates and the order found. */
 export function witnesses(
   { components }: Pick<Admission, "components">,
   words: AdmissionWords,

@@ -8,7 +8,7 @@ export type Compared = {
   readonly accepted: { readonly text: string; readonly digest: string };
 };
 
-/** What the light says: whether the text is the accepted one, and where it begins to differ. */
+/** Reports whether the text is the accepted one, and else the first line that differs. */
 export function lightOf({ text, digest, accepted }: Compared, words: ForgeWords): Markup {
   const digits = [...digest].filter((digit, at) => digit !== accepted.digest[at]).length;
   const light = (verdict: string, says: string, means: string) => [
@@ -24,14 +24,14 @@ export function lightOf({ text, digest, accepted }: Compared, words: ForgeWords)
       );
 }
 
-/** The digits of a digest, those marked that are not the accepted ones. */
+/** Renders a digest and highlights the digits that differ from the accepted one. */
 export function digitsOf(digest: string, accepted: string): Markup {
   return [...digest].map((digit, at) =>
     digit === accepted[at] ? element("span", {}, digit) : element("b", {}, digit),
   );
 }
 
-/** The first line in which two texts differ, from 1. */
+/** Returns the first line in which two texts differ, from 1. */
 function changedLine(text: string, accepted: string): number {
   const lines = text.split("\n");
   const others = accepted.split("\n");

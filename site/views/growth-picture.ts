@@ -16,14 +16,14 @@ type Setting = {
   readonly frame: GrowthFrame;
   readonly language: Language;
   readonly words: BenchmarkWords["curve"];
-  /** Unique on the page: names inside the picture begin with it. */
+  /** The prefix of the picture's ids, unique on the page. */
   readonly name: string;
 };
 
-/** Each line has a shape of its own for its points, since no meaning rests on colour alone. */
+/** Each series has a different marker, so that colour is not the only cue. */
 const shapes = ["circle", "square", "cross"] as const;
 
-/** A curve as SVG. Without colours of its own: the style sheet has them, for both themes. */
+/** Renders the picture as SVG. The style sheet supplies the colours for both themes. */
 export function growthDrawing(curve: BenchmarkCurve, setting: Setting): MarkupElement {
   const { frame, language, name } = setting;
   const picture = growthPicture(curve, frame);
@@ -96,7 +96,7 @@ function line(points: readonly GrowthPoint[], at: number): Markup {
   );
 }
 
-/** From the picture's edge, since a narrow one has no room to spare for the longest. */
+/** Draws a legend entry. It starts at the picture's edge, so that long names fit a narrow picture. */
 function nameOf(text: string, at: number, { names }: GrowthPicture): Markup {
   const y = names[at] ?? 0;
   return element(
@@ -119,7 +119,7 @@ function shape(at: number, x: number, y: number): MarkupElement {
   }
 }
 
-/** Nothing in a picture is set as code. */
+/** Removes backticks, since pictures have no code style. */
 function plain(text: string): string {
   return text.replaceAll("`", "");
 }

@@ -2,15 +2,15 @@ import type { BenchmarkCurve } from "@receipts/formats/benchmark.ts";
 import { amountIn, amountText } from "@receipts/formats/benchmark-texts.ts";
 import { type BenchmarkWords, unitName } from "../language/benchmark-words.ts";
 import type { Language } from "../language/language.ts";
-import { element, type Markup, type MarkupElement } from "../markup/markup.ts";
+import { element, type MarkupElement } from "../markup/markup.ts";
 import { narrowGrowth, wideGrowth } from "../pictures/growth.ts";
 import { codeInText } from "./code-in-text.ts";
 import { growthDrawing } from "./growth-picture.ts";
-import { scrollable } from "./scrollable.ts";
+import { columnHead, numberCell, numberHead, row, rowHead, scrollable, table } from "./table.ts";
 
 type Reader = { readonly language: Language; readonly words: BenchmarkWords };
 
-/** A curve in two sizes, of which the style sheet shows one, and its amounts as a table. */
+/** Renders a curve in two sizes, of which the style sheet shows one, and its amounts as a table. */
 export function growth(curve: BenchmarkCurve, reader: Reader): MarkupElement {
   const { language, words } = reader;
   const name = `curve-${curve.id.replaceAll("/", "-")}`;
@@ -26,20 +26,17 @@ export function growth(curve: BenchmarkCurve, reader: Reader): MarkupElement {
       "details",
       { class: "file" },
       element("summary", {}, words.curve.asTable),
-      scrollable(curve.title[language].replaceAll("`", ""), [growthTable(curve, reader)]),
+      scrollable(curve.title[language].replaceAll("`", ""), growthTable(curve, reader)),
     ),
   );
 }
 
-/** A row a size, a column a line; below, the power of the size that each line grows with. */
+/** Renders a row for each size and a column for each series, with the growth exponents below. */
 function growthTable(
   { series, along, unit }: BenchmarkCurve,
   { language, words }: Reader,
 ): MarkupElement {
   const sizes = [...new Set(series.flatMap(({ points }) => points.map(({ at }) => at)))];
-  const number = (inside: Markup) => element("td", { class: "number" }, inside);
-  const rowOf = (name: string, cells: readonly Markup[]) =>
-    element("tr", {}, element("th", { scope: "row" }, name), cells.map(number));
   const rows = sizes
     .toSorted((left, right) => left - right)
     .map((size) => {
@@ -47,20 +44,10 @@ function growthTable(
         const point = points.find(({ at }) => at === size);
         return point && amountIn(unitName(unit, language), point.value.median);
       });
-      return rowOf(amountText(size), cells);
+      return row(rowHead(amountText(size)), cells.map(numberCell));
     });
   const powers = series.map(({ exponent }) => exponent.toFixed(2).replace("-", "\u2212"));
-  const head = [
-    element("th", { scope: "col" }, along[language]),
-    series.map(({ title }) =>
-      element("th", { scope: "col", class: "number" }, codeInText(title[language])),
-    ),
-  ];
-  return element(
-    "table",
-    {},
-    element("thead", {}, element("tr", {}, head)),
-    element("tbody", {}, rows),
-    element("tfoot", {}, rowOf(words.curve.grows, powers)),
-  );
+  const names = series.map(({ title }) => numberHead(codeInText(title[language])));
+  const foot = row(rowHead(words.curve.grows), powers.map(numberCell));
+  return table({ head: [columnHead(along[language]), names], rows, foot });
 }

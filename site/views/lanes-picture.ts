@@ -2,6 +2,7 @@ import type { HeldValue } from "@receipts/formats/interleaving.ts";
 import type { LaneMark, Lanes, LaneValue } from "@receipts/formats/interleaving-lanes.ts";
 import type { InterleavingWords } from "../language/interleaving-words.ts";
 import { element, type Markup, type MarkupElement } from "../markup/markup.ts";
+import { row } from "./table.ts";
 import { valueText } from "./value-text.ts";
 
 /** Another execution of the same schedule: by column, whether the cells were the model's. */
@@ -15,7 +16,7 @@ export type LanesPicture = {
   /** A sentence for each step. */
   readonly described: readonly string[];
   readonly further: readonly FurtherLane[];
-  /** The columns after which something breaks that has to hold. */
+  /** The columns after which an invariant breaks. */
   readonly breaks: ReadonlySet<number>;
 };
 
@@ -23,8 +24,9 @@ export type LanesPicture = {
 const stepsBesideMax = 8;
 
 /**
- * A schedule with a lane for each operation, and a box for each step that says what it reads or changes. Time
- * runs to the right where there is room, and down on a phone; the style sheet shows one of the two.
+ * Renders a schedule with a lane for each operation, and a box for each step that says what it reads or
+ * changes. Time runs to the right where there is room, and down on a phone; the style sheet shows one of the
+ * two.
  */
 export function lanesPicture(lanes: Lanes, picture: LanesPicture): MarkupElement {
   const steps = lanes.states.length - 1;
@@ -50,24 +52,18 @@ function toTheRight(lanes: Lanes, picture: LanesPicture, steps: number): MarkupE
   return element(
     "table",
     {},
-    element(
-      "tr",
-      {},
+    row(
       element("td", {}),
       columns.map((column) => stepNumber(picture, column)),
     ),
     lanes.lanes.map(({ operation, marks }) =>
-      element(
-        "tr",
-        {},
+      row(
         element("th", {}, picture.words.named(operation)),
         columns.map((column) => stepCell(lanes, picture, { column, marks })),
       ),
     ),
     picture.further.map(({ name, same }) =>
-      element(
-        "tr",
-        {},
+      row(
         element("th", {}, name),
         columns.map((column) => furtherCell(column, same[column])),
       ),
@@ -83,16 +79,12 @@ function downwards(lanes: Lanes, picture: LanesPicture, steps: number): MarkupEl
   return element(
     "table",
     { class: "down" },
-    element(
-      "tr",
-      {},
+    row(
       element("td", {}),
       names.map((name) => element("th", {}, name)),
     ),
     Array.from({ length: steps }, (_, column) =>
-      element(
-        "tr",
-        {},
+      row(
         stepNumber(picture, column),
         lanes.lanes.map(({ marks }) => stepCell(lanes, picture, { column, marks })),
         picture.further.map(({ same }) => furtherCell(column, same[column])),
@@ -135,7 +127,7 @@ function stepBox(
   );
 }
 
-/** What a write makes of a cell: for a list what it adds and removes, else both values. */
+/** Describes a write: the items added to and removed from a list, or else the old and new value. */
 function changeIn(
   { cell, value }: HeldValue,
   before: readonly HeldValue[],
@@ -156,7 +148,7 @@ function changeIn(
 
 type Value = HeldValue["value"];
 
-/** The items of the second list that the first does not have, each as often as it has it more. */
+/** Lists the items that are not in `there`, counting duplicates. */
 function missingFrom(there: readonly Value[], items: readonly Value[]): string {
   const left = there.map((item) => JSON.stringify(item));
   const missing = items.filter((item) => {

@@ -1,38 +1,24 @@
 import type { Interleaving, InterleavingProperty } from "@receipts/formats/interleaving.ts";
 import type { InterleavingWords } from "../language/interleaving-words.ts";
-import { element, type Markup, type MarkupElement } from "../markup/markup.ts";
-import { scrollable } from "./scrollable.ts";
+import { element, type Markup, type MarkupElement, mark } from "../markup/markup.ts";
+import { cell, columnHead, row, rowHead, scrollable, table } from "./table.ts";
 
-/** How an interleaving's verdict looks: as a word, a shape and a colour that verdicts elsewhere have. */
+/** The style of mark for each verdict. */
 const looks = { holds: "good", violated: "bad", inconclusive: "inconclusive" } as const;
 
-/** The properties with verdicts and exact counts, and how much was explored for them. */
+/** Renders the properties with verdicts and exact counts, and how much was explored for them. */
 export function propertyTable(
   { properties, explored }: Interleaving,
   words: InterleavingWords,
 ): Markup {
-  const heading = (name: string) => element("th", { scope: "col" }, name);
   const all = explored?.interleavings ?? undefined;
-  return [
-    scrollable(words.properties, [
-      element(
-        "table",
-        { class: "properties" },
-        element("caption", { class: "visually-hidden" }, words.properties),
-        element(
-          "thead",
-          {},
-          element("tr", {}, [words.property, words.verdict, words.interleavings].map(heading)),
-        ),
-        element(
-          "tbody",
-          {},
-          properties.map((property) => propertyRow(property, all, words)),
-        ),
-      ),
-    ]),
-    element("p", {}, exploredText(explored, words)),
-  ];
+  const verdicts = table({
+    class: "properties",
+    label: words.properties,
+    head: [words.property, words.verdict, words.interleavings].map(columnHead),
+    rows: properties.map((property) => propertyRow(property, all, words)),
+  });
+  return [scrollable(words.properties, verdicts), element("p", {}, exploredText(explored, words))];
 }
 
 function propertyRow(
@@ -45,23 +31,11 @@ function propertyRow(
     interleavings === null || all === undefined
       ? words.notCounted
       : words.counted(property, interleavings, all);
-  return element(
-    "tr",
-    {},
-    element(
-      "th",
-      { scope: "row" },
-      words.named(name),
-      element("br"),
-      element("small", {}, words.asked(property)),
-    ),
-    element(
-      "td",
-      {},
-      element("span", { class: `mark ${looks[verdict]}` }, words.verdicts[verdict]),
-      reason === null ? undefined : [element("br"), reason],
-    ),
-    element("td", {}, counted),
+  const why = reason === null ? undefined : [element("br"), reason];
+  return row(
+    rowHead([words.named(name), element("br"), element("small", {}, words.asked(property))]),
+    cell([mark(looks[verdict], words.verdicts[verdict]), why]),
+    cell(counted),
   );
 }
 

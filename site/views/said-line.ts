@@ -2,12 +2,12 @@ import { regionOfPointer } from "@receipts/formats/json-place.ts";
 import { valueAt } from "@receipts/formats/json-pointer.ts";
 import { element, type Markup } from "../markup/markup.ts";
 
-/** Where a run says a number: the lines as they stand in its file, split around the number. */
+/** The lines of a run's output that contain a number, split around the number. */
 export type SaidLine = {
   /** `stdout.txt`, or the product that holds the value. */
   readonly file: string;
   readonly before: string;
-  /** Empty for a list, whose length stands nowhere. */
+  /** Empty for a list, whose length is not in the file. */
   readonly said: string;
   readonly after: string;
 };
@@ -33,7 +33,7 @@ const sentences: readonly (readonly [RegExp, Sentence])[] = [
   [/^\/levels\/\d+\/broken$/, besides("level", (level) => `^${level} .*?(\\d+) of`)],
 ];
 
-/** A sentence that names what a neighbour of the value holds. */
+/** Builds a pattern from the value's sibling field `key`. */
 function besides(key: string, sentence: (value: string) => string): Sentence {
   return (document, pointer) => {
     const value = valueAt(document, pointer.replace(/[^/]*$/, key));
@@ -42,8 +42,8 @@ function besides(key: string, sentence: (value: string) => string): Sentence {
 }
 
 /**
- * The line that a run printed with the number at `pointer`; where it printed none, the lines of the product
- * around it. `undefined` where the pointer leads nowhere.
+ * Returns the line that a run printed with the number at `pointer`; where it printed none, the lines of the
+ * product around it. `undefined` where the pointer leads nowhere.
  */
 export function saidLine({ name, text, printed }: Written, pointer: string): SaidLine | undefined {
   const document: unknown = JSON.parse(text);
@@ -58,18 +58,18 @@ export function saidLine({ name, text, printed }: Written, pointer: string): Sai
     : { file: name, ...valueIn(text, pointer, Array.isArray(value)) };
 }
 
-/** A value of a JSON text with what its object says before it; of a list, only how it begins. */
+/** Returns the lines of a JSON value and the fields just before it. For a list, returns only its first line. */
 function valueIn(text: string, pointer: string, isList: boolean): Omit<SaidLine, "file"> {
   const { start, end } = regionOfPointer(text, pointer);
   if (isList) return linesAround(text, { start: start + 1, end: start + 1 }, start);
   const opening = text.lastIndexOf("{", start);
   const isNear = text.slice(opening, start).split("\n").length <= 7;
-  // The name of an object tells what it is about; one of a list has none.
+  // Include the object's key, if it has one.
   const from = text.startsWith(": ", opening - 2) ? opening : opening + 2;
   return linesAround(text, { start, end }, isNear ? from : start);
 }
 
-/** Whole lines from the one that holds `from` to the end of the number's, without their indentation. */
+/** Returns whole lines from the one that holds `from` to the end of the number's, without their indentation. */
 function linesAround(
   text: string,
   { start, end }: { readonly start: number; readonly end: number },
@@ -85,7 +85,7 @@ function linesAround(
   };
 }
 
-/** The lines with the number marked. */
+/** Renders the lines with the number marked. */
 export function saidLineView({ before, said, after }: SaidLine): Markup {
   const number = said === "" ? undefined : element("mark", {}, said);
   return element("samp", { lang: "en" }, before, number, after);

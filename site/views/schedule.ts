@@ -7,12 +7,12 @@ import type {
 } from "@receipts/formats/interleaving.ts";
 import { type Lanes, type LaneValue, lanesOf } from "@receipts/formats/interleaving-lanes.ts";
 import type { InterleavingWords } from "../language/interleaving-words.ts";
-import { element, type Markup, type MarkupElement } from "../markup/markup.ts";
+import { element, type Markup, type MarkupElement, mark } from "../markup/markup.ts";
 import { type FurtherLane, lanesPicture } from "./lanes-picture.ts";
-import { scrollable } from "./scrollable.ts";
+import { columnHead, scrollable, table } from "./table.ts";
 import { valueText } from "./value-text.ts";
 
-/** The same schedule somewhere else: by step, the cells that could be seen there. */
+/** Another execution of the schedule, with the cell values observed after each step. */
 export type Elsewhere = {
   readonly name: string;
   readonly states: readonly (readonly HeldValue[] | undefined)[];
@@ -41,7 +41,7 @@ export function handlerLink(operation: string, place: HandlerPlace | undefined):
     : element("a", { href: place.href, "data-line": place.line }, name);
 }
 
-/** A schedule as lanes, and as a table. */
+/** Renders a schedule as lanes, and as a table. */
 export function scheduleView(view: ScheduleView): MarkupElement {
   const { schedule, words, name, controls } = view;
   return element(
@@ -54,16 +54,16 @@ export function scheduleView(view: ScheduleView): MarkupElement {
     ),
     controls,
     scheduleLanes(view),
-    scrollable(words.table, [stepTable(view, lanesIn(view).states, toldSteps(view))]),
+    scrollable(words.table, [stepTable(view, lanesIn(view).states, stepSentences(view))]),
   );
 }
 
-/** A schedule as lanes alone. */
+/** Renders a schedule as lanes alone. */
 export function scheduleLanes(view: ScheduleView): Markup {
   const { schedule, words, elsewhere } = view;
   return lanesPicture(lanesIn(view), {
     words,
-    described: toldSteps(view).map((sentence, at) => `${at + 1}. ${sentence}.`),
+    described: stepSentences(view).map((sentence, at) => `${at + 1}. ${sentence}.`),
     further: elsewhere.map((it) => furtherLane(it, schedule)),
     breaks: breaksOf(view),
   });
@@ -77,11 +77,11 @@ function lanesIn({ interleaving, schedule }: ScheduleView): Lanes {
   });
 }
 
-function toldSteps(view: ScheduleView): readonly string[] {
+function stepSentences(view: ScheduleView): readonly string[] {
   return view.schedule.steps.map((step, at) => stepWords(view, step, at));
 }
 
-/** What the server was seen to hold in the same schedule; `undefined` where it was not taken there. */
+/** Returns the states that the server had in this schedule, or none if it did not run it. */
 export function serverStates(
   { property, shows }: InterleavingSchedule,
   executed: ExecutedSchedules | undefined,
@@ -107,7 +107,7 @@ function differing(model: readonly HeldValue[], { cell, value }: HeldValue): str
   return there === JSON.stringify(value) ? undefined : valueText(value);
 }
 
-/** The columns after which an always that was true before, or at the start, no longer is. */
+/** Returns the columns after which an `always` property becomes false. */
 function breaksOf({ interleaving, schedule }: ScheduleView): ReadonlySet<number> {
   const { steps } = schedule;
   return new Set(steps.keys().filter((at) => brokenAt(interleaving, steps, at).length > 0));
@@ -126,7 +126,7 @@ function brokenAt(
   });
 }
 
-/** A schedule that shows a property of the end goes to the end. */
+/** Returns whether this is the last step, after which properties of the end state are judged. */
 function isWhole(steps: readonly InterleavingStep[], at: number): boolean {
   return at === steps.length - 1;
 }
@@ -160,7 +160,10 @@ function stepWords(
   return `${words.named(step.operation)}: ${parts.join(words.and)}`;
 }
 
-/** Of a schedule that stops where its own property breaks, nothing is said about the end. */
+/**
+ * Returns the schedule's own property if it breaks at this step. Ignores others, since the schedule may stop
+ * early.
+ */
 function shownBreaks(
   interleaving: Interleaving,
   { steps, property, shows }: InterleavingSchedule,
@@ -218,21 +221,7 @@ function stepTable(
       ),
     );
   });
-  return element(
-    "table",
-    { class: "steps" },
-    element("caption", { class: "visually-hidden" }, words.table),
-    element(
-      "thead",
-      {},
-      element(
-        "tr",
-        {},
-        headings.map((name) => element("th", { scope: "col" }, name)),
-      ),
-    ),
-    element("tbody", {}, rows),
-  );
+  return table({ class: "steps", label: words.table, head: headings.map(columnHead), rows });
 }
 
 function seenCell(
@@ -246,6 +235,6 @@ function seenCell(
     return other === undefined ? [] : [words.other(held.cell, other)];
   });
   return others.length === 0
-    ? element("span", { class: "mark good" }, words.same)
-    : [element("span", { class: "mark bad" }, words.differs), " ", others.join(", ")];
+    ? mark("good", words.same)
+    : [mark("bad", words.differs), " ", others.join(", ")];
 }

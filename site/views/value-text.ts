@@ -1,6 +1,6 @@
 import type { HeldValue } from "@receipts/formats/interleaving.ts";
 
-/** A value of a cell in as few characters as it can be told in. */
+/** Formats a cell's value compactly. */
 export function valueText(value: HeldValue["value"]): string {
   if (Array.isArray(value)) return `[${value.map(valueText).join(", ")}]`;
   if (typeof value === "string") return value;

@@ -1,14 +1,14 @@
 import type { Admission } from "@receipts/formats/admission.ts";
 import { operationTable } from "../data/operation-table.ts";
 import type { AdmissionWords } from "../language/admission-words.ts";
-import { element, type Markup, type MarkupElement } from "../markup/markup.ts";
-import { scrollable } from "./scrollable.ts";
+import { element, type Markup, type MarkupElement, mark } from "../markup/markup.ts";
 import { sentence } from "./sentence.ts";
+import { columnHead, scrollable, table } from "./table.ts";
 
 type Decided = Pick<Admission, "operations" | "replay">;
 type Row = ReturnType<typeof operationTable>["rows"][number];
 
-/** A row an operation in the order of arrival, and below each that was not admitted the reasons. */
+/** Renders the operations in arrival order, with the reasons below each one that was not admitted. */
 export function verdictTable(
   admission: Decided,
   words: AdmissionWords,
@@ -31,41 +31,23 @@ export function verdictTable(
         { id: anchor(id), class: reasons.length > 0 && "has-reason" },
         element("th", { scope: "row" }, element("code", {}, id)),
         values,
-        element("td", {}, verdictMark(verdict, words)),
+        element("td", {}, mark(verdict, words.verdicts[verdict])),
       ),
       reasons.length > 0 && reasonRow(reasons, columns.length),
     ].filter((row) => row !== false);
   };
-  const head = [
-    element("th", { scope: "col" }, words.operation),
-    fields,
-    element("th", { scope: "col" }, words.verdict),
-  ];
-  return scrollable(words.table, [
-    element(
-      "table",
-      { class: "verdicts" },
-      element("caption", { class: "visually-hidden" }, words.table),
-      element("thead", {}, element("tr", {}, head)),
-      element("tbody", {}, rows.map(bodyRow)),
-    ),
-  ]);
+  const head = [columnHead(words.operation), fields, columnHead(words.verdict)];
+  const label = words.table;
+  return scrollable(label, table({ class: "verdicts", label, head, rows: rows.map(bodyRow) }));
 }
 
-/** Below the table: what each key that stands in the way had to start with for any order to do. */
+/** Explains which initial value each limiting key would need for every order to be safe. */
 export function independence(
   admission: Pick<Admission, "keys">,
   words: AdmissionWords,
 ): MarkupElement | undefined {
   const said = words.independence(admission).map((each) => element("p", {}, sentence(each)));
   return said.length === 0 ? undefined : element("div", { class: "why" }, said);
-}
-
-function verdictMark(
-  verdict: keyof AdmissionWords["verdicts"],
-  words: AdmissionWords,
-): MarkupElement {
-  return element("span", { class: `mark ${verdict}` }, words.verdicts[verdict]);
 }
 
 function reasonRow(reasons: ReturnType<AdmissionWords["why"]>, width: number): MarkupElement {

@@ -33,7 +33,7 @@ function defined({
   return library === undefined ? { tag: "here", ...place } : { tag: "library", ...library };
 }
 
-/** Programs may share files, in which each edit is made once. */
+/** Renames in all programs. Edits a file once even if programs share it. */
 function renamed({ programs, ...asked }: Extract<NameCall, { tag: "rename" }>): Renamed {
   const edits = new Map<string, Extract<Renaming, { ok: true }>["edits"][number]>();
   for (const sources of programs) {

@@ -11,9 +11,9 @@ type Inputs = {
 /** What a page with an editor asks. */
 export type EditorCall =
   | ({ readonly tag: "admit"; readonly searchBound: number } & Inputs)
-  /** Adds up the result that was made last. */
+  /** Checks the certificate of the last result. */
   | { readonly tag: "certify" }
-  /** What is wrong with the texts; nothing is decided. */
+  /** Returns the problems in the texts, without verdicts. */
   | ({ readonly tag: "check" } & Inputs)
   | {
       readonly tag: "check scenario";
@@ -90,7 +90,7 @@ export type Finding = {
   readonly hint: string | undefined;
 };
 
-/** Everything that is wrong: what has a place, and the whole as the command line prints it. */
+/** The problems that have a position, and all problems as the command line prints them. */
 export type Findings = { readonly placed: readonly Finding[]; readonly printed: string };
 
 export type TypeFound = {
@@ -100,7 +100,7 @@ export type TypeFound = {
   readonly types: readonly string[];
 };
 
-/** A result added up again by the code that shares nothing with the solver. */
+/** The verdict of the certificate checker, which shares no code with the solver. */
 export type Certificate =
   | { readonly ok: true; readonly checked: number; readonly rerun: readonly string[] }
   | {
@@ -121,7 +121,7 @@ export type AdmitAnswer = {
         readonly bytes: Uint8Array<ArrayBuffer>;
       }
     | undefined;
-  /** From the question to the result, without drawing, in this thread. */
+  /** The time spent in the worker. */
   readonly milliseconds: number;
 };
 

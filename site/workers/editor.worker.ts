@@ -12,8 +12,8 @@ import type { AnswerOf } from "./protocol.ts";
 import { serve } from "./serve.ts";
 import { shownOf } from "./shown-admission.ts";
 
-// The solver for a page with an editor: it answers many questions, and what it answers is small
-// enough to be drawn, however large the batch is.
+// Runs the solver for a page with an editor. Its answers stay small enough to render, whatever the size of
+// the batch.
 
 serve<EditorProtocol>(answerTo, (answer) =>
   typeof answer === "object" && "decided" in answer && answer.decided !== undefined
@@ -74,12 +74,12 @@ function findingsOf({
   return { placed, printed };
 }
 
-/** Too long to be sent back only to be added up. */
+/** Kept here for `certify`, because it is too large to send back from the page. */
 let lastResult = "";
 
 /**
- * Asks the whole of an admission, since a specification that compiles may still be none. A batch that is
- * too long to be decided between two keystrokes is only read.
+ * Runs a full admission, because a specification can compile and still be invalid. Uses an empty batch if the
+ * real one is too long to decide between keystrokes.
  */
 async function checked({
   sources,
@@ -93,7 +93,7 @@ async function checked({
 /** In UTF-16 code units; some two hundred transfers. */
 const checkedMax = 20_000;
 
-/** One step is enough to unfold the programs and to ask every property. */
+/** Checks a scenario by exploring one step, which unfolds the programs and evaluates every property. */
 async function checkedScenario({
   sources,
   scenario,
@@ -102,7 +102,7 @@ async function checkedScenario({
   return findingsOf(await interleave({ sources, scenario, ...limits }));
 }
 
-/** What a call may take between two keystrokes. */
+/** The step limit of a check between keystrokes. */
 const checkedStepsMax = 1_000_000;
 
 async function typeFound({

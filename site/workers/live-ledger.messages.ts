@@ -15,7 +15,7 @@ export type LedgerCall =
 
 type Given<Name extends keyof OpenLedger> = Awaited<ReturnType<OpenLedger[Name]>>;
 
-/** What it answers, by what was asked. */
+/** The answer to each call, by its tag. */
 export type LedgerAnswers = {
   readonly apply: Given<"apply">;
   readonly record: Given<"record">;

@@ -1,28 +1,28 @@
-/**
- * What a worker is asked and what it answers. The calls are told apart by their tags; `answers` has
- * what each is answered with, by its tag; a stage says how far a call is.
- */
+/** The message types of a worker: its calls, the answer for each call's tag, and its progress reports. */
 export type Protocol = {
   readonly call: { readonly tag: string };
   readonly answers: object;
   readonly stage: unknown;
 };
 
-export type CallOf<Spoken extends Protocol, Tag> = Extract<Spoken["call"], { readonly tag: Tag }>;
+export type CallOf<Messages extends Protocol, Tag> = Extract<
+  Messages["call"],
+  { readonly tag: Tag }
+>;
 
-export type AnswerOf<Spoken extends Protocol> = Spoken["answers"][keyof Spoken["answers"]];
+export type AnswerOf<Messages extends Protocol> = Messages["answers"][keyof Messages["answers"]];
 
-export type ToWorker<Spoken extends Protocol> = {
+export type ToWorker<Messages extends Protocol> = {
   readonly id: number;
-  readonly call: Spoken["call"];
+  readonly call: Messages["call"];
 };
 
-/** Carries the number of the call: any number of stages, then one of the others. */
+/** A worker's message about the call `id`: any number of stages, then an answer or a failure. */
 export type FromWorker<
-  Spoken extends Protocol,
-  Tag extends keyof Spoken["answers"] = keyof Spoken["answers"],
+  Messages extends Protocol,
+  Tag extends keyof Messages["answers"] = keyof Messages["answers"],
 > = { readonly id: number } & (
-  | { readonly tag: "stage"; readonly stage: Spoken["stage"] }
-  | { readonly tag: "answer"; readonly answer: Spoken["answers"][Tag] }
+  | { readonly tag: "stage"; readonly stage: Messages["stage"] }
+  | { readonly tag: "answer"; readonly answer: Messages["answers"][Tag] }
   | { readonly tag: "broken"; readonly message: string }
 );

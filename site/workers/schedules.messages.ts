@@ -3,7 +3,7 @@ import type { ScenarioDatabase } from "@receipts/formats/scenario.ts";
 import type { ExecutedOnOne } from "evenly/schedules/one-connection.ts";
 import type { DatabaseProtocol } from "../islands/database/messages.ts";
 
-/** What a page asks of a database with one connection: to take a schedule that one suffices for. */
+/** Asks the database to run a schedule that needs only one connection. */
 export type ScheduleCall = {
   readonly tag: "take";
   readonly database: ScenarioDatabase;

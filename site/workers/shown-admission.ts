@@ -1,7 +1,7 @@
 import type { Admission, AdmissionOperation } from "@receipts/formats/admission.ts";
 import { figureText } from "../data/figure.ts";
 
-/** Operations of a batch that a page shows one by one; of a larger one the first, and sums. */
+/** The most operations that a page lists. Larger batches also get totals by account. */
 const operationsMax = 100;
 /** Keys that are drawn, and ids that a list names. */
 const keysMax = 40;
@@ -38,7 +38,7 @@ type AccountCounts = {
   readonly turnedAway: number;
 };
 
-/** Cuts an admission down to what can be looked at. */
+/** Reduces an admission to what the page shows. */
 export function shownOf(admission: Admission): ShownAdmission {
   const { operations, keys, components } = admission;
   const counts = { admitted: 0, deferred: 0, inconclusive: 0, refused: 0 };
@@ -88,7 +88,7 @@ function turnsAway(key: string, operation: AdmissionOperation): boolean {
   return operation.why.some((why) => "bound" in why && why.key === key);
 }
 
-/** The pointers that the views of an admission ask for. */
+/** Returns the values that the views need, by pointer. */
 function figuresOf(admission: Admission): ReadonlyMap<string, string> {
   const numbers = [
     "/rounds/serial",

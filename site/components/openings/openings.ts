@@ -3,7 +3,7 @@ import Forgeries from "./forgeries.astro";
 import NoLock from "./no-lock.astro";
 import RelayOrders from "./relay-orders.astro";
 
-/** What a page opens with, between its first sentences and its text, by the path of the page. */
+/** The interactive figure between a page's introduction and its text, by page path. */
 export const openings: Readonly<Record<string, AstroComponentFactory | undefined>> = {
   "blog/admission-without-locks": NoLock,
   "demos/admission": NoLock,

@@ -1,7 +1,6 @@
-/**
- * `audit.js` as the site publishes it: this page loads the very file that a reviewer takes along. A
- * test holds the file to these types.
- */
+import type { PlannedRun } from "../rerun/rerun-plan.ts";
+
+/** The interface of the published `audit.js`. A test checks the file against these types. */
 export type AuditModule = {
   readonly addressPlace: (address: string, stopped: AbortSignal) => AuditPlace;
   readonly audit: (place: AuditPlace, options: AuditOptions) => Promise<AuditReport>;
@@ -40,18 +39,4 @@ export type AuditReport = {
 /** `kind` is one of those that the program's `--help` names; a later program may have more. */
 export type AuditProblem = { kind: string; name: string; sentence: string };
 
-/** A run of the manifest. */
-export type ManifestRow = {
-  readonly id: string;
-  readonly directory: string;
-  readonly command: readonly string[];
-  readonly exitCode: number;
-  readonly materials: readonly ListedFile[];
-  readonly products: readonly ListedFile[];
-  readonly byproducts: readonly ListedFile[];
-  readonly requires: readonly string[];
-  /** What repeats it in a browser; nothing can when it is left out. */
-  readonly worker?: string;
-};
-
-type ListedFile = { readonly name: string; readonly sha256: string };
+export type ManifestRow = PlannedRun & { readonly requires: readonly string[] };

@@ -1,9 +1,10 @@
-import { rerun } from "../rerun.ts";
-import { planOf } from "../rerun-plan.ts";
+import { rerun } from "../rerun/rerun.ts";
+import { planOf } from "../rerun/rerun-plan.ts";
 import type { AuditModule, AuditPlace, AuditReport, ManifestRow } from "./audit-module.ts";
 import type { ForgedFile } from "./forged-file.ts";
 import type { OwnEdit } from "./own-edit.ts";
 import {
+  type FileGroup,
   fileGroups,
   isPageFile,
   judgeRun,
@@ -38,19 +39,19 @@ export type CheckOptions = {
 
 export type CheckTools = {
   readonly module: AuditModule;
-  /** Where the site lies, absolute, with a slash at its end. */
+  /** The absolute address of the site, ending in a slash. */
   readonly base: string;
   readonly limitMilliseconds: number;
   readonly stopped: AbortSignal;
-  readonly onRows: (rows: readonly ManifestRow[], groups: readonly string[]) => void;
-  readonly onFile: (done: number, of: number) => void;
+  readonly onRows: (rows: readonly ManifestRow[], groups: readonly FileGroup[]) => void;
+  readonly onProgress: (kind: "fileProgress" | "runProgress", done: number, total: number) => void;
   readonly onFiles: (files: ReadonlyMap<string, ServedFiles>) => void;
-  readonly onRun: (row: ManifestRow, verdict: RunVerdict, done: number) => void;
+  readonly onRun: (row: ManifestRow, verdict: RunVerdict) => void;
 };
 
 /**
- * Reads every published file and compares it with the lists, then repeats every run that a browser can
- * repeat. Never rejects over what it finds: what cannot be had is a problem of the report.
+ * Checks every published file against the lists, then repeats every run that a browser can repeat. Reports
+ * unreachable files as problems instead of rejecting.
  */
 export async function checkAll(options: CheckOptions, tools: CheckTools): Promise<Checked> {
   const { module, base, stopped } = tools;
@@ -67,29 +68,30 @@ export async function checkAll(options: CheckOptions, tools: CheckTools): Promis
     ...(options.withPages ? {} : { skip: isPageFile }),
     onFile: (name, of) => {
       read.push(name);
-      tools.onFile(read.length, of);
+      tools.onProgress("fileProgress", read.length, of);
     },
   });
   const files = servedFiles(report, [...read, ...alwaysRead(report, read)], ids);
   tools.onFiles(files);
   const runs = new Map<string, RunVerdict>();
   for (const row of rows) {
+    tools.onProgress("runProgress", runs.size, rows.length);
     const verdict =
       unavailableBecause(row, options.withDatabase) ?? (await repeat(row, options.edit, tools));
     runs.set(row.id, verdict);
-    tools.onRun(row, verdict, runs.size);
+    tools.onRun(row, verdict);
   }
   return { report, rows, files, runs };
 }
 
-/** The same place, but for one file that the reader has changed. */
+/** Wraps a place so that it returns the reader's forged text for one file. */
 function withForged(place: AuditPlace, forged: ForgedFile | undefined): AuditPlace {
   if (forged === undefined) return place;
   const bytes = new TextEncoder().encode(forged.text);
   return { ...place, read: async (name) => (name === forged.name ? bytes : place.read(name)) };
 }
 
-/** The lists that say what there has to be are read before any file is. */
+/** Returns the lists that the audit reads first, without reporting them through `onFile`. */
 function alwaysRead(report: AuditReport, read: readonly string[]): readonly string[] {
   if (report.manifest === null) return [];
   return ["deploy-manifest.json", "SHA256SUMS", "execution.json"].filter(

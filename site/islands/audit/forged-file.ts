@@ -1,7 +1,7 @@
 /** A published file as the reader has changed it on this page. */
 export type ForgedFile = { readonly name: string; readonly text: string };
 
-/** What the reader typed above, where it is not what is published. */
+/** Returns the text in `<forge-file>` if the reader has changed it. */
 export function forgedFile(): ForgedFile | undefined {
   const host = document.querySelector<HTMLElement>("forge-file");
   const field = host?.querySelector("textarea");

@@ -1,32 +1,26 @@
-import { element } from "../element.ts";
-import type { AuditWords } from "./words.ts";
+import { auditWords } from "../../language/audit-words.ts";
+import { pageLanguage } from "../widget/define.ts";
+import { element } from "../widget/elements.ts";
+
+const words = auditWords[pageLanguage];
 
 /** A text that a reader puts in the place of a published source. */
 export type OwnEdit = { readonly path: string; readonly text: string };
 
 export type EditField = {
   readonly element: HTMLElement;
-  /** The reader's text, where it is not the published one. */
+  /** Returns the reader's text if it differs from the published one. */
   readonly edit: () => OwnEdit | undefined;
 };
 
-/**
- * A folded part in which a reader can change one input before the runs are repeated. `list` gives the
- * paths that runs read here, and `read` the text of one; both are asked when the part is opened.
- */
+/** Creates a folded editor for one input of the runs. Calls `list` and `read` only after the reader unfolds it. */
 export function editField(
-  words: AuditWords,
   list: () => Promise<readonly string[]>,
   read: (path: string) => Promise<string>,
 ): EditField {
-  const choice = element("select", "");
-  choice.setAttribute("aria-label", words.editWhich);
-  const field = element("textarea", "");
-  field.rows = 12;
-  field.spellcheck = false;
-  field.setAttribute("aria-label", words.editText);
-  const said = element("p", "");
-  said.setAttribute("role", "status");
+  const choice = element("select", { "aria-label": words.editWhich });
+  const field = element("textarea", { rows: 12, "aria-label": words.editText });
+  const status = element("p", { role: "status" });
   let published = { path: "", text: "" };
   const show = async () => {
     const path = choice.value;
@@ -36,9 +30,9 @@ export function editField(
       if (path !== choice.value) return;
       published = { path, text };
       field.value = published.text;
-      said.textContent = "";
+      status.textContent = "";
     } catch {
-      said.textContent = words.editUnreachable;
+      status.textContent = words.editUnreachable;
     }
   };
   choice.addEventListener("change", () => void show());
@@ -49,7 +43,7 @@ export function editField(
     element("p", "", words.editHelp),
     choice,
     field,
-    said,
+    status,
   );
   whole.addEventListener("toggle", async () => {
     if (!whole.open || choice.options.length > 0) return;

@@ -1,62 +1,54 @@
-import { button, element } from "../element.ts";
-import { insecureReason } from "../secure-origin.ts";
+import { auditWords } from "../../language/audit-words.ts";
+import { pageLanguage } from "../widget/define.ts";
+import { button, buttonRow, element } from "../widget/elements.ts";
+import { insecureReason } from "../widget/secure-origin.ts";
 import type { AuditModule } from "./audit-module.ts";
 import type { Checked } from "./check.ts";
 import { reportJson, reportText } from "./summary.ts";
-import type { AuditWords } from "./words.ts";
 
-/** What stands below the table: what was not checked, and the report to take along. */
-export function reportParts(
-  checked: Checked,
-  module: AuditModule,
-  words: AuditWords,
-): readonly HTMLElement[] {
+const words = auditWords[pageLanguage];
+
+/** Creates the list of what was not checked, and the buttons that copy the report. */
+export function reportParts(checked: Checked, module: AuditModule): readonly HTMLElement[] {
   const { report } = checked;
   const sentences: Readonly<Record<string, (manifest: string, execution: string) => string>> =
     words.gaps;
   const gaps = report.notChecked.map(({ gap, sentence }) => {
     const own = sentences[gap]?.(report.manifest ?? "–", report.execution ?? "–");
-    const item = element("li", "", own ?? sentence);
-    if (own === undefined) item.lang = "en";
-    return item;
+    return element("li", { lang: own === undefined && "en" }, own ?? sentence);
   });
   const agent = navigator.userAgent;
   return [
     element("h2", "", words.notChecked),
     element("ul", "not-checked", ...gaps),
-    copying(words, [
+    copyButtons([
       [words.copyText, () => reportText(checked, module, agent)],
       [words.copyJson, () => reportJson(checked, agent)],
     ]),
   ];
 }
 
-/** A button for each text; what the clipboard refuses is shown, ready to be copied by hand. */
-function copying(
-  words: AuditWords,
+/** Creates a copy button for each text. If the clipboard refuses, it shows the text selected instead. */
+function copyButtons(
   texts: readonly (readonly [label: string, text: () => string])[],
 ): HTMLElement {
-  const said = element("p", "");
-  said.setAttribute("role", "status");
-  const byHand = document.createElement("textarea");
-  byHand.readOnly = true;
-  byHand.rows = 12;
+  const status = element("p", { role: "status" });
+  const byHand = element("textarea", { readonly: true, rows: 12, "aria-label": words.notCopied });
   byHand.hidden = true;
-  byHand.setAttribute("aria-label", words.notCopied);
   const copy = async (text: string) => {
     try {
       await navigator.clipboard.writeText(text);
       byHand.hidden = true;
-      said.textContent = words.copied;
+      status.textContent = words.copied;
     } catch {
       byHand.value = text;
       byHand.hidden = false;
       byHand.select();
-      said.textContent = [insecureReason() ?? "", words.notCopied]
+      status.textContent = [insecureReason() ?? "", words.notCopied]
         .join(words.betweenSentences)
         .trim();
     }
   };
   const buttons = texts.map(([label, text]) => button(label, "", () => void copy(text())));
-  return element("div", "", element("div", "controls", ...buttons), said, byHand);
+  return element("div", "", buttonRow(buttons), status, byHand);
 }

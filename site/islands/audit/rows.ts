@@ -1,7 +1,8 @@
-import type { RerunPlan, RerunResult } from "../rerun.ts";
+import type { RerunResult } from "../rerun/rerun.ts";
+import type { RerunPlan } from "../rerun/rerun-plan.ts";
 import type { AuditProblem, AuditReport, ManifestRow } from "./audit-module.ts";
 
-/** What is said of a row, or of one side of it. */
+/** The verdict on a row, on its files or on its rerun. */
 export type Mark = "good" | "bad" | "unknown" | "unavailable" | "edited";
 
 /** Files that belong to no single run, by what they are. */
@@ -21,7 +22,7 @@ export type RunVerdict =
   | { readonly mark: "good" }
   | { readonly mark: "bad"; readonly result: RerunResult }
   | {
-      /** A reader changed what it read: it is compared, and nothing is claimed. */
+      /** The reader changed an input, so the comparison says nothing about the published result. */
       readonly mark: "edited";
       readonly result: RerunResult;
       readonly path: string;
@@ -35,24 +36,24 @@ export type RunVerdict =
     }
   | { readonly mark: "unavailable"; readonly needs: "server" | "program" | "database" };
 
-/** Files of all rows, by group or run id. `read` are the names that the audit got through. */
+/** Returns the verdict on the files of each group and run. `read` names the files that the audit read. */
 export function servedFiles(
   report: AuditReport,
   read: readonly string[],
   ids: readonly string[],
 ): ReadonlyMap<string, ServedFiles> {
   const keys: readonly string[] = [...fileGroups, ...ids];
-  const counts = countBy(read.map((name) => rowOfFile(name, ids)));
+  const byRow = Map.groupBy(read, (name) => rowOfFile(name, ids));
   return new Map(
     keys.map((key) => {
       const problems = report.problems.filter(({ name }) => rowOfFile(name, ids) === key);
-      const count = counts.get(key) ?? 0;
+      const count = byRow.get(key)?.length ?? 0;
       return [key, { mark: filesMark(problems, count), read: count, problems }];
     }),
   );
 }
 
-/** The row that a published file belongs to: a run's id, or a group. */
+/** Returns the row that a published file belongs to: a run's id, or a group. */
 function rowOfFile(name: string, ids: readonly string[]): string {
   if (name.startsWith("sources/")) return "sources";
   if (name.startsWith("schemas/")) return "schemas";
@@ -65,7 +66,7 @@ function rowOfFile(name: string, ids: readonly string[]): string {
   return isPageFile(name) ? "pages" : "lists";
 }
 
-/** A page, or what a page loads; not the lists and tools that lie beside the pages. */
+/** Returns whether a file is a page or one of its assets. */
 export function isPageFile(name: string): boolean {
   if (name === "audit.js") return false;
   return (
@@ -74,7 +75,7 @@ export function isPageFile(name: string): boolean {
   );
 }
 
-/** A file that did not come is no proof of another one. */
+/** Problems that leave open whether a file was changed. */
 const unproven: ReadonlySet<string> = new Set(["missing", "could not check"]);
 
 function filesMark(problems: readonly AuditProblem[], read: number): Mark {
@@ -83,8 +84,8 @@ function filesMark(problems: readonly AuditProblem[], read: number): Mark {
 }
 
 /**
- * Why a run is not repeated in a browser; `undefined` when it is. `withDatabase`: the reader has asked
- * for the megabytes that some need.
+ * Returns why the browser will not repeat a run, or undefined if it will. `withDatabase` means that the
+ * reader agreed to download PostgreSQL.
  */
 export function unavailableBecause(
   row: ManifestRow,
@@ -97,8 +98,8 @@ export function unavailableBecause(
 }
 
 /**
- * Judges a repeated run by the manifest's digests, whatever the host serves as the artifact: that is the
- * other question, and the files answer it. Over inputs that are not the manifest's nothing is claimed.
+ * Judges a rerun against the manifest's digests, not against the served artifacts, which the file check
+ * covers. Returns "unknown" if the served inputs differ from the manifest.
  */
 export function judgeRun(plan: RerunPlan, result: RerunResult): RunVerdict {
   if (result.tag === "unknown") return { mark: "unknown", result, otherInputs: [] };
@@ -120,14 +121,8 @@ export function judgeRun(plan: RerunPlan, result: RerunResult): RunVerdict {
   return isAsExpected ? { mark: "good" } : { mark: "bad", result };
 }
 
-/** The worst of some marks: what is wrong before what is not known; what cannot be had counts last. */
+/** Returns the most severe of the marks. */
 export function worst(marks: readonly Mark[]): Mark {
   const order: readonly Mark[] = ["bad", "unknown", "edited", "good", "unavailable"];
   return order.find((mark) => marks.includes(mark)) ?? "unknown";
-}
-
-function countBy(keys: readonly string[]): ReadonlyMap<string, number> {
-  const counts = new Map<string, number>();
-  for (const key of keys) counts.set(key, (counts.get(key) ?? 0) + 1);
-  return counts;
 }

@@ -1,10 +1,10 @@
-import type { RerunResult } from "../rerun.ts";
+import type { AuditWords } from "../../language/audit-words.ts";
+import type { RerunResult } from "../rerun/rerun.ts";
 import type { AuditModule } from "./audit-module.ts";
 import type { Checked } from "./check.ts";
 import { type Mark, type RunVerdict, worst } from "./rows.ts";
-import type { AuditWords } from "./words.ts";
 
-/** The verdict over everything, and the sentences that give its reasons. */
+/** Returns the verdict over everything, and the sentences that give its reasons. */
 export function summaryOf(
   checked: Checked,
   isStopped: boolean,
@@ -32,7 +32,7 @@ export function summaryOf(
   return { mark, sentences };
 }
 
-/** The report for a person: what the audit program says, then what each run gave here. */
+/** Formats the report as text: the audit program's output, then each rerun's verdict. */
 export function reportText(checked: Checked, module: AuditModule, agent: string): string {
   const width = Math.max(0, ...checked.rows.map(({ id }) => id.length));
   const lines = [...checked.runs].map(
@@ -41,7 +41,7 @@ export function reportText(checked: Checked, module: AuditModule, agent: string)
   return `${module.auditText(checked.report)}\nRepeated in ${agent}:\n${lines.join("\n")}\n`;
 }
 
-/** The same for a program. */
+/** Formats the report as JSON. */
 export function reportJson(checked: Checked, agent: string): string {
   const runs = [...checked.runs].map(([id, verdict]) => ({
     id,

@@ -1,7 +1,7 @@
 /** A file of the database as it is published: gzipped. */
 export type DatabaseFile = {
   readonly address: string;
-  /** As published. */
+  /** Counted in gzipped bytes. */
   readonly bytes: number;
   readonly inflated: number;
 };
@@ -14,12 +14,17 @@ export type DatabaseFiles = {
 };
 
 /**
- * The same files, inflated, as one worker hands them to the next through the page. They stay bytes: the
- * page's policy allows it no WebAssembly, and Firefox refuses it a compiled engine even to pass on.
+ * The inflated files, which one worker passes to the next through the page. The engine stays uncompiled: the
+ * page's policy forbids WebAssembly, and Firefox will not even let it forward a compiled module.
  */
 export type LoadedFiles = Readonly<Record<keyof DatabaseFiles, Blob>>;
 
-/** What there is to load before PostgreSQL can start. */
+/** Returns the size of the download in bytes. */
 export function sizeOf({ engine, bundle, image }: DatabaseFiles): number {
   return engine.bytes + bundle.bytes + image.bytes;
+}
+
+/** Formats bytes in millions: `6.3 MB`. */
+export function megabytes(bytes: number): string {
+  return `${(bytes / 1_000_000).toFixed(1)} MB`;
 }

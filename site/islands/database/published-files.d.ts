@@ -1,6 +1,6 @@
 declare module "receipts:database-files" {
   export const databaseFiles: import("./files.ts").DatabaseFiles;
-  /** The same with a ledger in the cluster. */
+  /** The database files with the published ledger in the cluster. */
   export const ledgerFiles: import("./files.ts").DatabaseFiles;
   /** The file of events that made that ledger, from the top of the repository. */
   export const ledgerEvents: string;

@@ -1,10 +1,10 @@
 import type { EditorProtocol } from "../../workers/editor-messages.ts";
-import { restartingClient, type WorkerClient } from "../ask-worker.ts";
+import { restartingClient, type WorkerClient } from "../widget/ask-worker.ts";
 
-/** The solver as it answers an editor. */
+/** A client of the worker that runs the solver for an editor. */
 export type EditorWorker = Pick<WorkerClient<EditorProtocol>, "ask" | "end">;
 
-/** One that starts when it is first asked, and again after it was ended or has failed. */
+/** Returns a client that starts its worker on the first call, and again after the worker has ended. */
 export function editorWorker(): EditorWorker {
   return restartingClient<EditorProtocol>(
     () =>

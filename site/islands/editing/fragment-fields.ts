@@ -3,16 +3,16 @@
  * `name=value` with `&` between them, as in `w1:n=24&seed=7`.
  */
 
-/** Addresses that are longer get lost on their way. */
+/** Longer links may not survive being shared. */
 export const fragmentMax = 8000;
 
-/** Of one edited text, in UTF-16 code units. */
+/** The longest edited text, in UTF-16 code units. */
 export const textMax = 100_000;
 
-/** The name of a format is a letter, which says whose state it is, and a number. */
+/** A letter for the widget and a version number, such as `w1:`. */
 type Format = `${string}:`;
 
-/** The fragment, or nothing when the state is too large to be put into a link. */
+/** Returns the fragment, or undefined if it would be too long for a link. */
 export function fragmentOf(
   format: Format,
   fields: readonly (readonly [string, string])[],
@@ -24,12 +24,12 @@ export function fragmentOf(
 export type Refusal = "version" | "too long" | "malformed";
 
 export type ReadFields =
-  /** No state of that kind at all: a place on the page, or nothing. */
+  /** The fragment is empty or does not belong to this widget. */
   | { readonly tag: "none" }
   | { readonly tag: "fields"; readonly fields: ReadonlyMap<string, string> }
   | { readonly tag: "refused"; readonly why: Refusal };
 
-/** Reads any text whatever: a field that is not known, or stands there twice, refuses the whole. */
+/** Parses an untrusted fragment. Refuses it if a field is unknown or repeated. */
 export function fieldsOf(
   fragment: string,
   format: Format,

@@ -1,29 +1,29 @@
 import type { NameQuestions } from "../../editor/names.ts";
 import type { CodeEditor, TextChange } from "../../editor/open-editor.ts";
 import type { EditingWords } from "../../language/editing-words.ts";
-import { languageOf } from "../../language/language.ts";
 import { pageLink } from "../../language/links.ts";
 import { anchorOf, packagePath } from "../../views/described-package.ts";
 import type { Text, TypeFound } from "../../workers/editor-messages.ts";
+import { pageLanguage } from "../widget/define.ts";
 import { changedLines } from "./changed-lines.ts";
 import type { EditorWorker } from "./editor-worker.ts";
 
-/** The sources that an editor on a page has, and who answers what is asked about them. */
+/** An editor's sources, and the worker that analyses them. */
 export type EditedSources = {
   readonly helper: EditorWorker;
-  /** Each program that the sources make, that which is meant now first. */
+  /** Returns each program that the sources form, the selected one first. */
   readonly programs: () => readonly (readonly Text[])[];
 };
 
 type Panel = {
   readonly sources: EditedSources;
   readonly pathNamed: (name: string) => string;
-  /** What the editor calls the file of a path. */
+  /** Returns the editor's name for the file at a path. */
   readonly nameOf: (path: string) => string | undefined;
   readonly goTo: (place: { readonly path: string; readonly region: TextChange["region"] }) => void;
 };
 
-/** Teaches an editor that is there already about names; it works without that too. */
+/** Loads completion, renaming and go-to-definition into an open editor. */
 export async function loadNames(
   editor: CodeEditor,
   panel: Panel,
@@ -45,12 +45,12 @@ export async function typeAt(
   return program && sources.helper.ask<"type">({ tag: "type", sources: program, path, offset });
 }
 
-/** The programs that have this file. */
+/** Returns the programs that have this file. */
 function programsWith({ programs }: EditedSources, path: string) {
   return programs().filter((sources) => sources.some((it) => it.path === path));
 }
 
-/** Asks the solver about the names in a file, and lets the editor do what follows from its answers. */
+/** Returns the editor's commands for one file. Each calls the solver and applies its answer. */
 function nameQuestions(
   path: string,
   { edit }: CodeEditor,
@@ -93,8 +93,8 @@ function nameQuestions(
   };
 }
 
-/** The text stays where it is: what the reader has typed is in this page alone. */
+/** Opens the library reference in a new tab, because leaving this page would lose the reader's edits. */
 function showInLibrary(found: { readonly package: string; readonly name: string }): void {
-  const page = pageLink(languageOf(document.documentElement.lang), packagePath(found.package));
+  const page = pageLink(pageLanguage, packagePath(found.package));
   open(`${page}#${anchorOf(found.name)}`, "_blank", "noopener");
 }

@@ -1,4 +1,4 @@
-/** A text, deflated and in base64url. */
+/** Deflates a text and encodes it as base64url. */
 export async function packedText(text: string): Promise<string> {
   const stream = new Blob([text]).stream().pipeThrough(new CompressionStream("deflate-raw"));
   const bytes = new Uint8Array(await new Response(stream).arrayBuffer());
@@ -6,7 +6,7 @@ export async function packedText(text: string): Promise<string> {
   return btoa(binary).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
 }
 
-/** The text again; nothing when it is none, or longer than `lengthMax` code units. */
+/** Reverses `packedText`. Returns undefined if the input is malformed or expands beyond `lengthMax` code units. */
 export async function unpackedText(packed: string, lengthMax: number): Promise<string | undefined> {
   if (!/^[\w-]*$/.test(packed)) return undefined;
   try {
@@ -15,7 +15,7 @@ export async function unpackedText(packed: string, lengthMax: number): Promise<s
     const inflated = new Blob([bytes]).stream().pipeThrough(new DecompressionStream("deflate-raw"));
     const decoder = new TextDecoder("utf-8", { fatal: true, ignoreBOM: true });
     let text = "";
-    // Piece by piece: a few bytes can stand for more than a page can hold.
+    // Read in chunks: a few bytes can expand to more than fits in memory.
     const reader = inflated.getReader();
     for (;;) {
       const { done, value } = await reader.read();

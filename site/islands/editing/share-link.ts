@@ -1,18 +1,22 @@
-import type { EditingWords } from "../../language/editing-words.ts";
-import { insecureReason } from "../secure-origin.ts";
+import { editingWords } from "../../language/editing-words.ts";
+import { pageLanguage } from "../widget/define.ts";
+import { insecureReason } from "../widget/secure-origin.ts";
 
-/** Puts a state into the address of the page and into the clipboard; gives what to say of it. */
-export async function shareLink(
-  fragment: string | undefined,
-  words: EditingWords,
-): Promise<string> {
+/** Writes a fragment into the address and copies the link. Returns the message for the reader. */
+export async function shareLink(fragment: string | undefined): Promise<string> {
+  const words = editingWords[pageLanguage];
   if (fragment === undefined) return words.linkTooLong;
-  const address = new URL(`#${fragment}`, location.href).href;
-  history.replaceState(history.state, "", address);
+  keepInAddress(fragment);
+  const address = location.href;
   try {
     await navigator.clipboard.writeText(address);
     return words.copied;
   } catch {
     return `${insecureReason() ?? ""} ${words.linkHere(address)}`.trim();
   }
+}
+
+/** Writes a widget's state into the address, unless it was too large to encode. */
+export function keepInAddress(fragment: string | undefined): void {
+  if (fragment !== undefined) history.replaceState(history.state, "", `#${fragment}`);
 }

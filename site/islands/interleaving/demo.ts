@@ -1,11 +1,12 @@
-import type { RerunPlan } from "../rerun.ts";
+import type { RerunPlan } from "../rerun/rerun-plan.ts";
+import { fetchText } from "../widget/load.ts";
 
 /** A scenario that a reader may run, with the command and files of its deployed run. */
 export type InterleavingDemo = {
   readonly id: string;
   readonly title: string;
   readonly plan: RerunPlan;
-  /** Where the result lies of the run that took its schedules to a server, if one did. */
+  /** The address of the result of running these schedules on a server, if there is one. */
   readonly executed: string | undefined;
 };
 
@@ -26,9 +27,7 @@ export function isScenario(name: string): boolean {
 /** Fetches the inputs of a demo. Rejects when one does not come. */
 export async function fetchDrafts({ plan }: InterleavingDemo): Promise<Drafts> {
   const texts = plan.inputs.map(async ({ name, url }): Promise<[string, string]> => {
-    const response = await fetch(url, { cache: "no-cache" });
-    if (!response.ok) throw new Error(`${url}: ${response.status}`);
-    return [name, await response.text()];
+    return [name, await fetchText(url, { cache: "no-cache" })];
   });
   return { deployed: new Map(await Promise.all(texts)), edited: new Map() };
 }

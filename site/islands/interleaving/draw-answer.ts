@@ -8,20 +8,20 @@ import {
   type InterleavingSchedule,
 } from "@receipts/formats/interleaving.ts";
 import { secondConnection } from "@receipts/formats/open-transactions.ts";
-import { databaseOf, type ScenarioDatabase } from "@receipts/formats/scenario.ts";
+import { databaseOf } from "@receipts/formats/scenario.ts";
 import type { InterleaveHereWords } from "../../language/interleave-here-words.ts";
 import { type InterleavingWords, interleavingWords } from "../../language/interleaving-words.ts";
-import { languageOf } from "../../language/language.ts";
-import { nodesOf } from "../../markup/dom.ts";
 import { element as markup } from "../../markup/markup.ts";
 import { propertyTable } from "../../views/property-table.ts";
 import { scheduleView, serverStates } from "../../views/schedule.ts";
-import { element } from "../element.ts";
+import { pageLanguage } from "../widget/define.ts";
+import { element, fill, line, verdictLine } from "../widget/elements.ts";
+import { messageOf } from "../widget/failure.ts";
 import { type Drafts, type InterleavingDemo, isScenario, textOf } from "./demo.ts";
 import type { DraftsAnswer } from "./run-drafts.ts";
 import { tabPanel } from "./tab-panel.ts";
 
-/** Where an answer is shown, what it answers, and how it is spoken of. */
+/** The elements, inputs and words needed to show an answer. */
 export type AnswerPlace = {
   readonly words: InterleaveHereWords;
   readonly status: HTMLElement;
@@ -39,25 +39,22 @@ export async function drawAnswer(answer: DraftsAnswer, place: AnswerPlace): Prom
     return;
   }
   const interleaving = decodeInterleaving(answer.result);
-  const shown = interleavingWords(languageOf(document.documentElement.lang));
+  const shown = interleavingWords[pageLanguage];
   const [schedule] = interleaving.schedules;
   const executed = answer.isDeployed ? await fetchExecuted(place.demo) : undefined;
-  result.replaceChildren(
-    ...nodesOf([
-      propertyTable(interleaving, shown),
-      schedule &&
-        scheduleView({
-          interleaving,
-          schedule,
-          words: shown,
-          name: figureName,
-          elsewhere: serverStates(schedule, executed, shown.server),
-          controls: markup("schedule-scrub", { hidden: true }),
-        }),
-    ]),
-    ...(schedule === undefined
-      ? []
-      : inTab({ interleaving, schedule, executed, drafts, words: shown })),
+  fill(
+    result,
+    propertyTable(interleaving, shown),
+    schedule &&
+      scheduleView({
+        interleaving,
+        schedule,
+        words: shown,
+        name: figureName,
+        elsewhere: serverStates(schedule, executed, shown.server),
+        controls: markup("schedule-scrub", { hidden: true }),
+      }),
+    schedule && inTab({ interleaving, schedule, executed, drafts, words: shown }),
   );
   status.replaceChildren(
     comparison(answer, drafts.edited.size > 0, words),
@@ -68,7 +65,7 @@ export async function drawAnswer(answer: DraftsAnswer, place: AnswerPlace): Prom
 
 const figureName = "schedule-here";
 
-/** What a server did when the deployed schedules were taken there; none where no run did that. */
+/** Fetches the result of running the published schedules on a server, if there is one. */
 async function fetchExecuted({
   executed,
 }: InterleavingDemo): Promise<ExecutedSchedules | undefined> {
@@ -84,29 +81,19 @@ type Drawn = {
   readonly words: InterleavingWords;
 };
 
-/** The checker leaves the statements alone, so what is wrong there is found here. */
-function databaseIn(
-  scenario: string,
-):
-  | { readonly ok: true; readonly database: ScenarioDatabase | undefined }
-  | { readonly ok: false; readonly why: string } {
-  try {
-    return { ok: true, database: databaseOf(scenario) };
-  } catch (error) {
-    return { ok: false, why: error instanceof Error ? error.message : String(error) };
-  }
-}
-
-/** Offers to take the schedule on PostgreSQL in this tab, where the scenario has statements for it. */
-function inTab({ drafts, words, ...drawn }: Drawn): readonly HTMLElement[] {
+/** Returns a button that runs the schedule on PostgreSQL in this tab, or the reason why it cannot run. */
+function inTab({ drafts, words, ...drawn }: Drawn): HTMLElement {
   const scenario = [...drafts.deployed.keys()].find(isScenario) ?? "";
-  const read = databaseIn(textOf(drafts, scenario));
-  if (!read.ok) return [element("p", "", `${scenario}: `, read.why)];
-  const { database } = read;
-  if (database === undefined) return [element("p", "", words.withoutServer)];
-  const needed = secondConnection(drawn.schedule.steps, database);
-  if (needed !== undefined) return [element("p", "", words.needsTwo(needed))];
-  return [tabPanel(async () => ({ ...drawn, database, figure: figureName, handlers: {} }))];
+  try {
+    const database = databaseOf(textOf(drafts, scenario));
+    if (database === undefined) return line(words.withoutServer);
+    const needed = secondConnection(drawn.schedule.steps, database);
+    if (needed !== undefined) return line(words.needsTwo(needed));
+    return tabPanel(async () => ({ ...drawn, database, figure: figureName, handlers: {} }));
+  } catch (problem) {
+    // The checker ignores the SQL of a scenario, so mistakes in it first show up here.
+    return line(`${scenario}: ${messageOf(problem)}`);
+  }
 }
 
 function comparison(
@@ -114,14 +101,10 @@ function comparison(
   isEdited: boolean,
   words: InterleaveHereWords,
 ): HTMLElement {
-  if (isEdited) return marked("unknown", words.edited, words.editedSaid);
+  if (isEdited) return verdictLine("unknown", words.edited, words.editedSaid);
   return isDeployed
-    ? marked("good", words.good, words.same)
-    : marked("bad", words.bad, words.other);
-}
-
-function marked(look: string, word: string, text: string): HTMLElement {
-  return element("p", "", element("span", `mark ${look}`, word), " ", text);
+    ? verdictLine("good", words.good, words.same)
+    : verdictLine("bad", words.bad, words.other);
 }
 
 function verdictText({ properties }: Interleaving, words: InterleaveHereWords): string {

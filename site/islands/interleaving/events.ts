@@ -1,12 +1,9 @@
-/**
- * What the controls of a schedule and those around it tell each other, at the figure. A step is a
- * `CustomEvent` whose detail is its number.
- */
+/** Events dispatched on a schedule's figure. Those about a step carry its number as `detail`. */
 
 /** Pictures and table were drawn anew: the present step has to be marked again. */
 export const redrawn = "schedule-redrawn";
 
-/** A reader went to a step. Who keeps the address otherwise prevents the default. */
+/** The reader moved to a step. A listener that updates the address itself prevents the default. */
 export const stepped = "schedule-stepped";
 
 /** Asks the controls to show a step. */

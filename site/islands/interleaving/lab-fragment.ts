@@ -2,13 +2,12 @@ import { fieldsOf, fragmentOf, type Refusal, textMax } from "../editing/fragment
 import { packedText, unpackedText } from "../editing/packed-text.ts";
 
 /**
- * What a reader has made of a demo, as the fragment of an address, without `#`:
- * `i1:demo=interleaving/lost-update&step=4&account.bosatsu=…`. The step is left out before the first, and
- * a file as it was deployed; the others are deflated, in base64url.
+ * The state in a share link: `i1:demo=interleaving/lost-update&step=4&account.bosatsu=…`. Step 0 and unedited
+ * files are omitted. Edited files are deflated, in base64url.
  */
-export type LabState = {
+export type LabLink = {
   readonly demo: string;
-  /** Of the first schedule of its result; 0 is before the first step. */
+  /** The step of the result's first schedule; 0 is the initial state. */
   readonly step: number;
   /** Edited texts by the name of their file. */
   readonly texts: ReadonlyMap<string, string>;
@@ -16,7 +15,7 @@ export type LabState = {
 
 export type DecodedLab =
   | { readonly tag: "none" }
-  | { readonly tag: "state"; readonly state: LabState }
+  | { readonly tag: "state"; readonly state: LabLink }
   | { readonly tag: "refused"; readonly why: Refusal };
 
 /** The demos that there are, with the names of their files. */
@@ -24,8 +23,8 @@ export type Demos = ReadonlyMap<string, readonly string[]>;
 
 const format = "i1:";
 
-/** The fragment, or nothing when the state is too large to be put into a link. */
-export async function encodeLab({ demo, step, texts }: LabState): Promise<string | undefined> {
+/** Returns the fragment, or undefined if it would be too long for a link. */
+export async function encodeLab({ demo, step, texts }: LabLink): Promise<string | undefined> {
   const fields: (readonly [string, string])[] = [["demo", demo]];
   if (step > 0) fields.push(["step", String(step)]);
   for (const [name, text] of texts) {
@@ -35,7 +34,7 @@ export async function encodeLab({ demo, step, texts }: LabState): Promise<string
   return fragmentOf(format, fields);
 }
 
-/** Reads any text whatever; what `encodeLab` would not write for one of the demos is refused. */
+/** Parses an untrusted fragment. Refuses anything that `encodeLab` would not write for these demos. */
 export async function decodeLab(fragment: string, demos: Demos): Promise<DecodedLab> {
   const names = new Set(["demo", "step", ...[...demos.values()].flat()]);
   const read = fieldsOf(fragment, format, (name) => names.has(name));
@@ -47,7 +46,7 @@ export async function decodeLab(fragment: string, demos: Demos): Promise<Decoded
 async function stateOf(
   fields: ReadonlyMap<string, string>,
   demos: Demos,
-): Promise<LabState | undefined> {
+): Promise<LabLink | undefined> {
   const { demo = "", step = "0", ...others } = Object.fromEntries(fields);
   const files = demos.get(demo);
   if (files === undefined || !/^(?:0|[1-9]\d{0,3})$/.test(step)) return undefined;

@@ -1,6 +1,7 @@
 import { decodeExecutedSchedules } from "@receipts/formats/executed-schedules.ts";
 import { decodeInterleaving } from "@receipts/formats/interleaving.ts";
 import { databaseOf } from "@receipts/formats/scenario.ts";
+import { fetchText } from "../widget/load.ts";
 import type { TabPlan } from "./schedule-in-tab.ts";
 import type { TabSubject } from "./tab-panel.ts";
 
@@ -11,7 +12,7 @@ export async function publishedSubject({
   ...files
 }: TabPlan): Promise<TabSubject> {
   const [scenario, model, executed] = await Promise.all(
-    [files.scenario, files.model, files.executed].map(fetchText),
+    [files.scenario, files.model, files.executed].map((url) => fetchText(url)),
   );
   const interleaving = decodeInterleaving(model ?? "");
   const [schedule] = interleaving.schedules;
@@ -27,10 +28,4 @@ export async function publishedSubject({
     database,
     executed: decodeExecutedSchedules(executed ?? ""),
   };
-}
-
-async function fetchText(url: string): Promise<string> {
-  const response = await fetch(url);
-  if (!response.ok) throw new Error(`${url}: ${response.status}`);
-  return response.text();
 }

@@ -1,5 +1,7 @@
 import type { HandlerPlace } from "../../views/schedule.ts";
-import { type TabSubject, tabPanel } from "./tab-panel.ts";
+import { defineWidget } from "../widget/define.ts";
+import { fill } from "../widget/elements.ts";
+import { tabPanel } from "./tab-panel.ts";
 
 /** What the page knows of a schedule that it has drawn. */
 export type TabPlan = {
@@ -14,20 +16,11 @@ export type TabPlan = {
 };
 
 /**
- * `<schedule-in-tab data-plan="…">`: takes the schedule of a figure on PostgreSQL in this tab as well,
- * and adds what was seen to its lanes. Without JavaScript it is an empty element that nobody sees.
+ * `<schedule-in-tab data-plan="…">` runs a figure's schedule on PostgreSQL in this tab and adds a lane with
+ * the result.
  */
-class ScheduleInTab extends HTMLElement {
-  connectedCallback(): void {
-    const plan: TabPlan = JSON.parse(this.dataset["plan"] ?? "");
-    this.replaceChildren(tabPanel(() => subjectOf(plan)));
-    this.hidden = false;
-  }
-}
-
-customElements.define("schedule-in-tab", ScheduleInTab);
-
-async function subjectOf(plan: TabPlan): Promise<TabSubject> {
-  const { publishedSubject } = await import("./published-subject.ts");
-  return publishedSubject(plan);
-}
+defineWidget("schedule-in-tab", (host) => {
+  const plan: TabPlan = JSON.parse(host.dataset["plan"] ?? "");
+  const subject = async () => (await import("./published-subject.ts")).publishedSubject(plan);
+  fill(host, tabPanel(subject));
+});

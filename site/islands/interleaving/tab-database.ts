@@ -4,9 +4,9 @@ import type {
   ScheduleCall,
   ScheduleProtocol,
 } from "../../workers/schedules.messages.ts";
-import { clientOf, type WorkerClient } from "../ask-worker.ts";
-import { type Opening, patienceOf } from "../database/opening.ts";
-import { NoAnswer } from "../no-answer.ts";
+import { type Opening, openingOptions } from "../database/opening.ts";
+import { clientOf, type WorkerClient } from "../widget/ask-worker.ts";
+import { NoAnswer } from "../widget/failure.ts";
 
 type TabDatabase = WorkerClient<ScheduleProtocol>;
 
@@ -16,14 +16,14 @@ const takeMaxMs = 20_000;
 let shared: Promise<TabDatabase> | undefined;
 
 /**
- * Takes the steps on the database of this page, which is opened when it is first asked for, and again
- * after it has ended. Rejects with `NoAnswer`.
+ * Runs the steps on the page's shared database. Opens it on first use and after a failure. Rejects with
+ * `NoAnswer`.
  */
 export async function takeSteps(
   call: ScheduleCall,
   opening: Opening,
 ): Promise<ScheduleAnswers["take"]> {
-  if (opening.stopped.aborted) throw new NoAnswer("stopped");
+  if (opening.stopped.aborted) throw new NoAnswer({ tag: "stopped" });
   shared ??= opened(opening);
   try {
     const database = await stoppable(shared, opening.stopped);
@@ -39,13 +39,13 @@ async function opened(opening: Opening): Promise<TabDatabase> {
     type: "module",
   });
   const database = clientOf<ScheduleProtocol>(worker, opening.stopped);
-  await database.ask<"open">({ tag: "open", from: databaseFiles }, patienceOf(opening));
+  await database.ask<"open">({ tag: "open", from: databaseFiles }, openingOptions(opening));
   return database;
 }
 
-/** Somebody else may have begun to open it: who stops waiting does not stop that. */
+/** Stops waiting for `work` without cancelling it, because another panel may be waiting too. */
 function stoppable<Result>(work: Promise<Result>, stopped: AbortSignal): Promise<Result> {
   const stop = Promise.withResolvers<never>();
-  stopped.addEventListener("abort", () => stop.reject(new NoAnswer("stopped")));
+  stopped.addEventListener("abort", () => stop.reject(new NoAnswer({ tag: "stopped" })));
   return Promise.race([work, stop.promise]);
 }

@@ -7,21 +7,20 @@ export type Action =
   | { readonly tag: "statements"; readonly as: "owner"; readonly sql: string }
   | { readonly tag: "rebuild" };
 
-/** More than anybody presses by hand; what comes after is done and not kept. */
+/** Further actions still run, but are not saved. */
 export const ACTIONS_MAX = 500;
 
 const KEY = "ledger-live/1";
 
 /**
- * The steps of this tab. They are kept instead of the database: a list of what was done is repeated in
- * a second, whole, by whatever version of the engine is there then; files of a database that were
- * being written when a tab was closed are not. Of this tab alone, so that two tabs do not meet.
+ * Returns the actions saved in this tab. The page saves actions, not database files: any engine version can
+ * replay them in a second, and closing the tab cannot corrupt them. Session storage keeps tabs apart.
  */
 export function keptActions(): readonly Action[] {
   try {
     return decodeActions(sessionStorage.getItem(KEY) ?? "[]");
   } catch {
-    // A browser that keeps nothing has nothing kept.
+    // The browser blocks storage.
     return [];
   }
 }
@@ -30,11 +29,11 @@ export function keepActions(actions: readonly Action[]): void {
   try {
     sessionStorage.setItem(KEY, JSON.stringify(actions.slice(0, ACTIONS_MAX)));
   } catch {
-    // The ledger works all the same until the page is left.
+    // Without storage the ledger still works until the reader leaves the page.
   }
 }
 
-/** The steps that a text tells; none when it tells anything else. */
+/** Parses saved actions. Returns none if any of them is malformed. */
 export function decodeActions(text: string): readonly Action[] {
   let document: unknown;
   try {

@@ -1,23 +1,22 @@
 import type { LedgerAnswers } from "../../workers/live-ledger.messages.ts";
-import { element } from "../element.ts";
-import type { LedgerPage } from "./ledger-page.ts";
-import { line, quoted } from "./ledger-page.ts";
+import { element, verdictLine } from "../widget/elements.ts";
+import { quoted } from "./layout.ts";
+import { words } from "./words.ts";
 
 type Answer = LedgerAnswers["statements"];
 
-/** SQL that is run, for whoever wants to see it. */
+/** Creates a folded box with the SQL that ran. */
 export function sqlBox(sql: string): HTMLElement {
-  const text = element("pre", "sql", sql);
-  text.tabIndex = 0;
+  const text = element("pre", { class: "sql", tabindex: 0 }, sql);
   return element("details", "file", element("summary", "", "SQL"), text);
 }
 
-/** What the database said to statements: in its own words when it refused. */
-export function answerLines(answer: Answer, { words }: LedgerPage): readonly HTMLElement[] {
-  if (answer.ok) return [line(words.wentThrough, "good", words.done)];
+/** Reports whether the database accepted the statements, and quotes its error if not. */
+export function answerLines(answer: Answer): readonly HTMLElement[] {
+  if (answer.ok) return [verdictLine("good", words.done, words.wentThrough)];
   const { sqlstate, message, hint } = answer;
   return [
-    line(words.database, "bad", words.refused),
+    verdictLine("bad", words.refused, words.database),
     quoted(`${sqlstate}: ${message}`),
     ...(hint === undefined ? [] : [quoted(`${words.hint} ${hint}`)]),
   ];

@@ -1,10 +1,14 @@
+import { type Markup, element as markup } from "../../markup/markup.ts";
+import { cell, columnHead, row, table } from "../../views/table.ts";
 import type { LedgerAnswers } from "../../workers/live-ledger.messages.ts";
-import { button, element } from "../element.ts";
+import { buttonRow, element, fill, line, statusArea } from "../widget/elements.ts";
+import { field, select } from "../widget/fields.ts";
+import { createTask } from "../widget/task.ts";
 import { answerLines } from "./answers.ts";
-import { field, foldedPart, select } from "./fields.ts";
-import type { LedgerPage } from "./ledger-page.ts";
-import { line, resultPlace } from "./ledger-page.ts";
+import { fieldRow, foldedPart, scroller } from "./layout.ts";
 import { QUERY_MAX_MS } from "./session.ts";
+import type { LedgerState } from "./state.ts";
+import { words } from "./words.ts";
 
 /** How many rows of an answer are drawn. */
 const ROWS_MAX = 200;
@@ -25,26 +29,31 @@ const examples = [
   "select pg_sleep(3600)",
 ] as const;
 
-/** One statement of a reader's own. An endless one is ended with its database. */
-export function consolePart(page: LedgerPage): HTMLElement {
-  const { words, session } = page;
-  const sql = element("textarea", "");
-  sql.rows = 3;
-  sql.spellcheck = false;
-  sql.value = examples[0];
+/** Creates the SQL console. A statement that runs too long is stopped by restarting the database. */
+export function consolePart(page: LedgerState): HTMLElement {
+  const { session } = page;
+  const sql = element("textarea", { rows: 3, spellcheck: "false" }, examples[0]);
   const example = select(examples.map((text) => ({ value: text, text })));
   example.addEventListener("change", () => {
     sql.value = example.value;
   });
-  const result = resultPlace();
+  const result = statusArea();
   const rows = element("div", "");
-  const ask = button(words.ask, "go", () => void run());
-  const stop = button(words.stop, "stop", () => {
-    // The button that is about to go would take the focus with it.
-    ask.focus();
-    session.interrupt();
+  const query = async () => {
+    const call = { tag: "query", sql: sql.value } as const;
+    const answer = await session.ask<"query">(call, { limitMilliseconds: QUERY_MAX_MS });
+    if (!answer.ok) return answerLines(answer);
+    const shown = answer.rows.slice(0, ROWS_MAX);
+    if (shown.length === 0) return line(words.noRows);
+    fill(rows, scroller(words.statement, "", rowTable(shown)));
+    return line(words.rows(shown.length, answer.rows.length));
+  };
+  const { go, stop, run } = createTask(words.ask, (stopped) => {
+    fill(rows);
+    stopped.addEventListener("abort", session.interrupt);
+    return page.act(result, query);
   });
-  stop.hidden = true;
+  stop.textContent = words.stop;
   sql.addEventListener("keydown", (event) => {
     if (event.key === "Enter" && (event.ctrlKey || event.metaKey)) {
       event.preventDefault();
@@ -52,29 +61,12 @@ export function consolePart(page: LedgerPage): HTMLElement {
     }
   });
 
-  async function run(): Promise<void> {
-    rows.replaceChildren();
-    stop.hidden = false;
-    await page.act(result, async () => {
-      const answer = await session.ask<"query">(
-        { tag: "query", sql: sql.value },
-        { limitMilliseconds: QUERY_MAX_MS },
-      );
-      if (!answer.ok) return answerLines(answer, page);
-      const shown = answer.rows.slice(0, ROWS_MAX);
-      if (shown.length === 0) return [line(words.noRows)];
-      rows.replaceChildren(rowTable(shown, page));
-      return [line(words.rows(shown.length, answer.rows.length))];
-    });
-    stop.hidden = true;
-  }
-
   return foldedPart(
     words.console,
-    element("p", "", words.consoleIntro(QUERY_MAX_MS / 1000)),
-    element("div", "fields", field(words.examples, example)),
+    line(words.consoleIntro(QUERY_MAX_MS / 1000)),
+    fieldRow(field(words.examples, example)),
     field(words.statement, sql),
-    element("div", "controls", ask, stop),
+    buttonRow(go, stop),
     result,
     rows,
   );
@@ -82,48 +74,14 @@ export function consolePart(page: LedgerPage): HTMLElement {
 
 type Rows = Extract<LedgerAnswers["query"], { readonly ok: true }>["rows"];
 
-function rowTable(rows: Rows, { words }: LedgerPage): HTMLElement {
-  const names = Object.keys(rows[0] ?? {});
-  const box = element("div", "scroll bounded");
-  box.tabIndex = 0;
-  box.setAttribute("role", "group");
-  box.setAttribute("aria-label", words.statement);
-  box.append(
-    element(
-      "table",
-      "rows",
-      element(
-        "thead",
-        "",
-        element(
-          "tr",
-          "",
-          ...names.map((name) => {
-            const made = element("th", "", name);
-            made.scope = "col";
-            return made;
-          }),
-        ),
-      ),
-      element(
-        "tbody",
-        "",
-        ...rows.map((row) =>
-          element(
-            "tr",
-            "",
-            ...names.map((name) => {
-              const value = row[name] ?? null;
-              if (value === null) return element("td", "soft", words.empty);
-              const { length } = value;
-              const isWhole = length <= VALUE_MAX;
-              const text = isWhole ? value : words.cut(value.slice(0, VALUE_MAX), length);
-              return element("td", "", text);
-            }),
-          ),
-        ),
-      ),
-    ),
-  );
-  return box;
+function rowTable(records: Rows): Markup {
+  const names = Object.keys(records[0] ?? {});
+  const rows = records.map((record) => row(names.map((name) => valueCell(record[name] ?? null))));
+  return table({ class: "rows", head: names.map(columnHead), rows });
+}
+
+function valueCell(value: string | null): Markup {
+  if (value === null) return markup("td", { class: "soft" }, words.empty);
+  const { length } = value;
+  return cell(length <= VALUE_MAX ? value : words.cut(value.slice(0, VALUE_MAX), length));
 }

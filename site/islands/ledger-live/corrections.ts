@@ -1,45 +1,34 @@
-import { amountText } from "../../views/ledger-text.ts";
-import { button, element } from "../element.ts";
+import { amountText, memberName } from "../../views/ledger-text.ts";
+import { button, buttonRow, statusArea } from "../widget/elements.ts";
+import { type Choice, field, offer, select } from "../widget/fields.ts";
 import type { ExpenseForm } from "./expense-form.ts";
-import type { Choice } from "./fields.ts";
-import { field, offer, select } from "./fields.ts";
-import type { LedgerPage } from "./ledger-page.ts";
-import { resultPlace } from "./ledger-page.ts";
+import { fieldRow, formPart } from "./layout.ts";
+import type { LedgerState } from "./state.ts";
+import { words } from "./words.ts";
 
-/** Amending and deleting expenses, and taking payments back. */
-export function corrections(page: LedgerPage, form: ExpenseForm): HTMLElement {
-  const { words } = page;
-  const result = resultPlace();
-  const expenses = select([]);
-  const payments = select([]);
+/** Creates the form that amends or deletes an expense, or reverses a payment. */
+export function corrections(page: LedgerState, form: ExpenseForm): HTMLElement {
+  const result = statusArea();
+  const expenses = select();
+  const payments = select();
   const expense = () => page.view().present.expenses.find((it) => it.expense === expenses.value);
   page.onView(({ book, present }) => {
     const amount = (minor: bigint, currency: string) =>
       `${amountText(book, currency, minor)} ${currency}`;
-    offer(
-      expenses,
-      orNone(
-        present.expenses.map(({ expense: value, title, total, version }) => ({
-          value,
-          text: words.version(title, amount(total.minor, total.currency), version),
-        })),
-        words.none,
-      ),
-    );
-    const names = new Map(page.group().members.map(({ member, name }) => [member, name]));
-    const nameOf = (member: string) => names.get(member) ?? member;
+    const versions = present.expenses.map(({ expense: value, title, total, version }) => ({
+      value,
+      text: words.version(title, amount(total.minor, total.currency), version),
+    }));
+    offer(expenses, orNone(versions));
+    const nameOf = (member: string) => memberName(page.group(), member);
     const standing = present.settlements.filter(({ reversed }) => !reversed);
-    offer(
-      payments,
-      orNone(
-        standing.map(({ settlement: value, from, to, amount: { minor, currency } }) => ({
-          value,
-          text: words.paymentOf(nameOf(from), nameOf(to), amount(minor, currency)),
-        })),
-        words.none,
-      ),
-    );
+    const paid = standing.map(({ settlement: value, from, to, amount: { minor, currency } }) => ({
+      value,
+      text: words.paymentOf(nameOf(from), nameOf(to), amount(minor, currency)),
+    }));
+    offer(payments, orNone(paid));
   });
+  const send = (event: object) => page.act(result, async () => (await page.record(event)).lines);
   const load = button(words.load, "", () => {
     const chosen = expense();
     if (chosen !== undefined) form.load(chosen);
@@ -48,31 +37,23 @@ export function corrections(page: LedgerPage, form: ExpenseForm): HTMLElement {
     const chosen = expense();
     if (chosen === undefined) return;
     const { expense: id, version } = chosen;
-    void page.act(
-      result,
-      async () => (await page.tell({ type: "expense.deleted", expense: id, version })).lines,
-    );
+    void send({ type: "expense.deleted", expense: id, version });
   });
   const takeBack = button(words.takeBack, "", () => {
     const settlement = payments.value;
     if (settlement === "") return;
-    void page.act(
-      result,
-      async () => (await page.tell({ type: "settlement.reversed", settlement })).lines,
-    );
+    void send({ type: "settlement.reversed", settlement });
   });
-  return element(
-    "div",
-    "form",
-    element("h4", "", words.correct),
-    element("div", "fields", field(words.which, expenses)),
-    element("div", "controls", load, remove),
-    element("div", "fields", field(words.payment, payments)),
-    element("div", "controls", takeBack),
+  return formPart(
+    words.correct,
+    fieldRow(field(words.which, expenses)),
+    buttonRow(load, remove),
+    fieldRow(field(words.payment, payments)),
+    buttonRow(takeBack),
     result,
   );
 }
 
-function orNone(choices: readonly Choice[], none: string): readonly Choice[] {
-  return choices.length > 0 ? choices : [{ value: "", text: none }];
+function orNone(choices: readonly Choice[]): readonly Choice[] {
+  return choices.length > 0 ? choices : [{ value: "", text: words.none }];
 }

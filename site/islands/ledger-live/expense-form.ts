@@ -1,12 +1,14 @@
 import type { BookGroup } from "@receipts/formats/book.ts";
 import type { Split } from "@receipts/formats/events.ts";
 import { decimalText } from "@receipts/formats/minor.ts";
-import { button, element } from "../element.ts";
-import { checkbox, dateInput, field, offer, select, textInput } from "./fields.ts";
-import type { LedgerPage, View } from "./ledger-page.ts";
-import { line, resultPlace } from "./ledger-page.ts";
-import type { AmountProblem, MemberEntry } from "./tell.ts";
-import { newId, toldExpense } from "./tell.ts";
+import { columnHead, rowHead, table } from "../../views/table.ts";
+import { partOf } from "../widget/define.ts";
+import { button, buttonRow, element, fill, verdictLine } from "../widget/elements.ts";
+import { checkbox, dateInput, field, offer, select, textInput } from "../widget/fields.ts";
+import { type AmountProblem, type MemberEntry, newId, parseExpense } from "./events.ts";
+import { fieldRow, formPart } from "./layout.ts";
+import { actionArea, type LedgerState, type View } from "./state.ts";
+import { words } from "./words.ts";
 
 type PresentExpense = View["present"]["expenses"][number];
 
@@ -18,7 +20,7 @@ export type ExpenseForm = {
 
 const modes = ["equal", "exact", "shares", "percent", "adjustments"] as const;
 
-/** A row of the form: who, what they paid, and their part by the mode's terms. */
+/** One member's row of the form. The meaning of `part` depends on the split mode. */
 type Row = {
   readonly member: string;
   readonly name: string;
@@ -27,32 +29,26 @@ type Row = {
   readonly part: HTMLInputElement;
 };
 
-/** Adds an expense, or amends one: any number of payers, any of the five ways to share. */
-export function expenseForm(page: LedgerPage): ExpenseForm {
-  const { words } = page;
+/** Creates the form that adds or amends an expense. */
+export function expenseForm(page: LedgerState): ExpenseForm {
   const title = textInput();
   const date = dateInput();
-  const currency = select([]);
+  const currency = currencySelect(page);
   const mode = select(modes.map((value) => ({ value, text: words.modes[value] })));
-  const table = element("table", "entries");
-  const result = resultPlace();
+  const entries = element("div", "scroll");
+  const { result, action } = actionArea(page);
   let rows: readonly Row[] = [];
   let amended: PresentExpense | undefined;
 
   const modeNow = (): Split["mode"] => modes.find((it) => it === mode.value) ?? "equal";
-  const draw = () => drawRows(table, rows, { mode: modeNow(), page });
+  const draw = () => drawRows(entries, rows, modeNow());
   mode.addEventListener("change", draw);
-  page.onView((view) => {
-    offer(
-      currency,
-      view.currencies.map((it) => ({ value: it.currency, text: it.currency })),
-    );
-    if (rows.length === 0) currency.value = "JPY";
+  page.onView(() => {
     rows = rowsFor(page.group(), rows);
     draw();
   });
 
-  const send = button(words.add, "", () => void page.act(result, submit));
+  const send = action(words.add, () => submit());
   const instead = button(words.instead, "", () => {
     amend(undefined);
     title.focus();
@@ -65,35 +61,34 @@ export function expenseForm(page: LedgerPage): ExpenseForm {
   amend(undefined);
 
   const submit = async () => {
-    const entries = rows.map(entryOf);
-    const told = toldExpense(
-      { title: title.value, date: date.value, currency: currency.value, mode: modeNow(), entries },
-      page.view().currencies,
-    );
-    if ("exponent" in told) return [problemLine(told, page)];
+    const draft = {
+      title: title.value,
+      date: date.value,
+      currency: currency.value,
+      mode: modeNow(),
+      entries: rows.map(entryOf),
+    };
+    const parsed = parseExpense(draft, page.view().currencies);
+    if ("exponent" in parsed) return [problemLine(parsed)];
     const about =
       amended === undefined
         ? { type: "expense.created", expense: newId(), version: 1 }
         : { type: "expense.amended", expense: amended.expense, version: amended.version + 1 };
-    const { lines, journals } = await page.tell({ ...about, ...told });
+    const { lines, journals } = await page.record({ ...about, ...parsed });
     if (journals.length > 0) amend(undefined);
     return lines;
   };
 
-  const host = element(
-    "div",
-    "form",
-    element("h4", "", words.expense),
-    element(
-      "div",
-      "fields",
+  const host = formPart(
+    words.expense,
+    fieldRow(
       field(words.what, title),
       field(words.when, date),
       field(words.currency, currency),
       field(words.mode, mode),
     ),
-    element("div", "scroll", table),
-    element("div", "controls", send, instead),
+    entries,
+    buttonRow(send, instead),
     result,
   );
   const load = (expense: PresentExpense) => {
@@ -101,7 +96,7 @@ export function expenseForm(page: LedgerPage): ExpenseForm {
     date.value = expense.date;
     currency.value = expense.total.currency;
     mode.value = expense.split.mode;
-    fill(rows, expense, exponentIn(page, expense.total.currency));
+    loadRows(rows, expense, exponentIn(page, expense.total.currency));
     draw();
     amend(expense);
     title.focus();
@@ -113,65 +108,43 @@ function rowsFor(group: BookGroup, before: readonly Row[]): readonly Row[] {
   return group.members.map(({ member, name }) => {
     const known = before.find((row) => row.member === member);
     if (known !== undefined) return known;
-    const [, shares] = checkbox("", true);
-    return { member, name, paid: textInput("", "decimal"), shares, part: textInput("", "decimal") };
+    const shares = checkbox(true);
+    return { member, name, paid: textInput("decimal"), shares, part: textInput("decimal") };
   });
 }
 
-function drawRows(
-  table: HTMLTableElement,
-  rows: readonly Row[],
-  { mode, page: { words } }: { readonly mode: Split["mode"]; readonly page: LedgerPage },
-): void {
-  const isTicked = mode === "equal" || mode === "adjustments";
-  const isWritten = mode !== "equal";
-  const head = (text: string) => {
-    const made = element("th", "", text);
-    made.scope = "col";
-    return made;
-  };
-  const labelled = (control: HTMLInputElement, name: string, what: string) => {
-    control.setAttribute("aria-label", words.of(name, what));
-    return element("td", "", control);
-  };
-  table.replaceChildren(
-    element("caption", "visually-hidden", words.expense),
-    element(
-      "thead",
-      "",
-      element(
-        "tr",
-        "",
-        head(words.member),
-        head(words.paid),
-        ...(isTicked ? [head(words.parts.equal)] : []),
-        ...(isWritten ? [head(words.parts[mode])] : []),
-      ),
-    ),
-    element(
-      "tbody",
-      "",
-      ...rows.map(({ name, paid, shares, part }) => {
-        const who = element("th", "", name);
-        who.scope = "row";
-        return element(
-          "tr",
-          "",
-          who,
-          labelled(paid, name, words.paid),
-          ...(isTicked ? [labelled(shares, name, words.parts.equal)] : []),
-          ...(isWritten ? [labelled(part, name, words.parts[mode])] : []),
-        );
-      }),
-    ),
-  );
+function drawRows(place: HTMLElement, rows: readonly Row[], mode: Split["mode"]): void {
+  const columns = new Map<"paid" | "shares" | "part", string>([["paid", words.paid]]);
+  if (mode === "equal" || mode === "adjustments") columns.set("shares", words.parts.equal);
+  if (mode !== "equal") columns.set("part", words.parts[mode]);
+  const head = [words.member, ...columns.values()].map(columnHead);
+  const body = rows.map((member) => {
+    const cells = [...columns].map(([input, title]) => {
+      member[input].setAttribute("aria-label", words.of(member.name, title));
+      return element("td", "", member[input]);
+    });
+    return element("tr", "", rowHead(member.name), cells);
+  });
+  fill(place, table({ class: "entries", label: words.expense, head, rows: [] }));
+  fill(partOf(place, "tbody"), body);
+}
+
+/** Creates a list that follows the ledger's currencies, with yen selected. */
+export function currencySelect(page: LedgerState): HTMLSelectElement {
+  const list = select();
+  page.onView(({ currencies }) => {
+    const choices = currencies.map(({ currency }) => ({ value: currency, text: currency }));
+    offer(list, choices);
+  });
+  list.value = "JPY";
+  return list;
 }
 
 function entryOf({ member, name, paid, shares, part }: Row): MemberEntry {
   return { member, name, paid: paid.value, shares: shares.checked, part: part.value };
 }
 
-function fill(rows: readonly Row[], { paidBy, split }: PresentExpense, exponent: bigint): void {
+function loadRows(rows: readonly Row[], { paidBy, split }: PresentExpense, exponent: bigint): void {
   const written = (minor: bigint | undefined) =>
     minor === undefined ? "" : decimalText(minor, exponent);
   for (const { member, paid, shares, part } of rows) {
@@ -200,14 +173,11 @@ function partText(
   }
 }
 
-export function exponentIn(page: LedgerPage, currency: string): bigint {
+export function exponentIn(page: LedgerState, currency: string): bigint {
   const found = page.view().currencies.find((it) => it.currency === currency);
   return BigInt(found?.exponent ?? 0);
 }
 
-export function problemLine(
-  { name, text, currency, exponent }: AmountProblem,
-  { words }: LedgerPage,
-): HTMLElement {
-  return line(words.noAmount(name, text, currency, exponent), "bad", words.refused);
+export function problemLine({ name, text, currency, exponent }: AmountProblem): HTMLElement {
+  return verdictLine("bad", words.refused, words.noAmount(name, text, currency, exponent));
 }

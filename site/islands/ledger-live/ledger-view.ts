@@ -1,10 +1,13 @@
-import { element } from "../element.ts";
-import { balanceTable, heading, journalTable, part, scroller } from "./book-tables.ts";
-import type { LedgerPage, View } from "./ledger-page.ts";
+import { type Markup, element as markup } from "../../markup/markup.ts";
+import { cell, columnHead, numberCell, row, table } from "../../views/table.ts";
+import { element, fill } from "../widget/elements.ts";
+import { balanceTable, linkedJournals } from "./book-tables.ts";
+import { scroller, tablePart } from "./layout.ts";
+import type { LedgerState, View } from "./state.ts";
+import { words } from "./words.ts";
 
-/** Balances, journals, outbox and feed, drawn again with each view. */
-export function ledgerView(page: LedgerPage): HTMLElement {
-  const { words } = page;
+/** Creates the balances, journals, outbox and feed, which redraw after each change. */
+export function ledgerView(page: LedgerState): HTMLElement {
   const balances = element("div", "scroll");
   const journals = scroller(words.journals, "journal-list");
   const outbox = scroller(words.outbox, "outbox-list");
@@ -12,9 +15,9 @@ export function ledgerView(page: LedgerPage): HTMLElement {
   const feed = scroller(words.feed, "feed-list");
   page.onView((view, fresh) => {
     const group = page.group();
-    balances.replaceChildren(balanceTable({ ...page, book: view.book, group }));
-    journals.replaceChildren(journalTable({ ...page, book: view.book, group }, fresh));
-    outbox.replaceChildren(outboxTable(view, page));
+    fill(balances, balanceTable(view.book, group));
+    fill(journals, linkedJournals(view.book, group, fresh));
+    fill(outbox, outboxTable(view));
     const { undelivered, waiting, parked, oldestRunning } = view.status;
     behind.textContent = `${words.behind(undelivered, waiting, parked)} ${words.watermark(oldestRunning)}`;
     feed.replaceChildren(feedList(view));
@@ -24,35 +27,21 @@ export function ledgerView(page: LedgerPage): HTMLElement {
     "div",
     "ledger-now",
     element("h3", "", words.ledger),
-    part(words.balances, balances),
-    part(words.journals, journals),
-    part(words.feed, feed),
-    part(words.outbox, behind, outbox),
+    tablePart(words.balances, balances),
+    tablePart(words.journals, journals),
+    tablePart(words.feed, feed),
+    tablePart(words.outbox, behind, outbox),
   );
 }
 
-function outboxTable({ outbox }: View, { words }: LedgerPage): HTMLElement {
-  const columns = [words.event, words.transaction, words.state, words.keys];
-  return element(
-    "table",
-    "outbox",
-    element("caption", "visually-hidden", words.outbox),
-    element("thead", "", element("tr", "", ...columns.map((text) => heading(text, "col")))),
-    element(
-      "tbody",
-      "",
-      ...outbox.map(({ type, transaction, state, journals }) =>
-        element(
-          "tr",
-          "",
-          element("td", "", element("code", "", type)),
-          element("td", "number", transaction),
-          element("td", "", words.states[state]),
-          element("td", "", ...journals.flatMap((key) => [element("code", "", key), " "])),
-        ),
-      ),
-    ),
-  );
+function outboxTable({ outbox }: View): Markup {
+  const head = [words.event, words.transaction, words.state, words.keys].map(columnHead);
+  const code = (text: string) => markup("code", {}, text);
+  const rows = outbox.map(({ type, transaction, state, journals }) => {
+    const keys = journals.map((key) => [code(key), " "]);
+    return row(cell(code(type)), numberCell(transaction), cell(words.states[state]), cell(keys));
+  });
+  return table({ class: "outbox", label: words.outbox, head, rows });
 }
 
 function feedList({ feed }: View): HTMLElement {

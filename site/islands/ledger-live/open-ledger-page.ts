@@ -1,52 +1,37 @@
-import type { Language } from "../../language/language.ts";
-import { element } from "../element.ts";
+import { element, fill, line, verdictLine } from "../widget/elements.ts";
 import { breakPart, tamperPart } from "./attacks.ts";
 import { consolePart } from "./console-part.ts";
 import { corrections } from "./corrections.ts";
 import { expenseForm } from "./expense-form.ts";
-import { foldedPart } from "./fields.ts";
-import type { LedgerPage } from "./ledger-page.ts";
-import { ledgerPageOn, line } from "./ledger-page.ts";
+import { foldedPart } from "./layout.ts";
 import { ledgerView } from "./ledger-view.ts";
-import { overPart } from "./over-part.ts";
 import type { Session } from "./session.ts";
+import { type LedgerState, ledgerState } from "./state.ts";
 import { storyPart } from "./story.ts";
 import { joining, relaying, transfers } from "./transfers.ts";
+import { undoPart } from "./undo-part.ts";
+import { words } from "./words.ts";
 
-/** Draws the open ledger into its place: what can be done at one side, what it says at the other. */
-export async function openLedgerPage(
-  session: Session,
-  { language, host }: { readonly language: Language; readonly host: HTMLElement },
-): Promise<void> {
-  const page = await ledgerPageOn(session, language, host);
-  const opened = element("p", "", page.words.opened);
-  opened.tabIndex = -1;
-  host.replaceChildren(
-    element("div", "opened", opened, startLine(session, page), ...droppedLines(session, page)),
-    element(
-      "div",
-      "ledger-page",
-      element(
-        "div",
-        "doing",
-        storyPart(page),
-        recordPart(page),
-        tamperPart(page),
-        breakPart(page),
-        consolePart(page),
-        overPart(page),
-      ),
-      ledgerView(page),
-    ),
+/** Fills `host` with the open ledger: the actions on one side, the tables on the other. */
+export async function openLedgerPage(session: Session, host: HTMLElement): Promise<void> {
+  const page = await ledgerState(session, host);
+  const opened = element("p", { tabindex: -1 }, words.opened);
+  const dropped = session.dropped ? line(words.dropped) : undefined;
+  const parts = [storyPart, recordPart, tamperPart, breakPart, consolePart, undoPart];
+  const actions = element("div", "doing", ...parts.map((part) => part(page)));
+  fill(
+    host,
+    element("div", "opened", opened, startLine(session), dropped),
+    element("div", "ledger-page", actions, ledgerView(page)),
   );
   // The button that was pressed is gone, and the focus with it.
   opened.focus();
 }
 
-function recordPart(page: LedgerPage): HTMLElement {
+function recordPart(page: LedgerState): HTMLElement {
   const form = expenseForm(page);
   return foldedPart(
-    page.words.record,
+    words.record,
     form.host,
     corrections(page, form),
     transfers(page),
@@ -55,18 +40,14 @@ function recordPart(page: LedgerPage): HTMLElement {
   );
 }
 
-/** Whether the ledger starts with the bytes that were deployed. */
-function startLine({ start }: Session, { words }: LedgerPage): HTMLElement {
+/** Reports whether the ledger started with the published bytes. */
+function startLine({ start }: Session): HTMLElement {
   switch (start.tag) {
     case "same":
-      return line(words.same(start.bytes), "good", words.equal);
+      return verdictLine("good", words.equal, words.same(start.bytes));
     case "other":
-      return line(words.other, "bad", words.bad);
+      return verdictLine("bad", words.bad, words.other);
     case "unknown":
       return line(words.unknown);
   }
-}
-
-function droppedLines({ dropped }: Session, { words }: LedgerPage): readonly HTMLElement[] {
-  return dropped ? [line(words.dropped)] : [];
 }

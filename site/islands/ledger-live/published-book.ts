@@ -1,24 +1,22 @@
 import { decodeBook } from "@receipts/formats/book.ts";
-import type { Language } from "../../language/language.ts";
-import { ledgerWords } from "../../language/ledger-words.ts";
-import { element } from "../element.ts";
-import { balanceTable, journalTable, part, scroller } from "./book-tables.ts";
-import { liveWords } from "./words.ts";
+import { element } from "../widget/elements.ts";
+import { balanceTable, linkedJournals } from "./book-tables.ts";
+import { scroller, tablePart } from "./layout.ts";
+import { words } from "./words.ts";
 
-/** The published ledger, to read while the database starts that will hold it. */
-export function publishedBook(text: string, language: Language): HTMLElement {
-  const words = liveWords(language);
+/** Renders the published ledger, to read while the database starts. */
+export function publishedBook(text: string): HTMLElement {
   const book = decodeBook(text);
   const [group] = book.groups;
   if (group === undefined) throw new Error("the published book has no group");
-  const shown = { book, group, words, terms: ledgerWords(language) };
-  const journals = scroller(words.journals, "journal-list");
-  journals.append(journalTable(shown));
   return element(
     "div",
     "published-book",
     element("p", "soft", words.published),
-    part(words.balances, element("div", "scroll", balanceTable(shown))),
-    part(words.journals, journals),
+    tablePart(words.balances, element("div", "scroll", balanceTable(book, group))),
+    tablePart(
+      words.journals,
+      scroller(words.journals, "journal-list", linkedJournals(book, group)),
+    ),
   );
 }

@@ -1,6 +1,6 @@
 import type { DeepFindings, Verification } from "@receipts/formats/verification.ts";
 
-/** A place of a verification where something is found. */
+/** The name of a check in a verification report. */
 type Check = keyof Omit<Verification, "schema" | "deep" | "scanned"> | keyof DeepFindings;
 
 export const sabotageNames = [
@@ -33,14 +33,37 @@ const unlocked = (
 ${sql}
 alter table ${table} enable always trigger ${table}_append_only;`;
 
-/** One that stands: what was taken back has a reversal that would no longer be its negation. */
+/** Selects the newest unreversed expense. Changing a reversed one would also break its reversal. */
 const newestExpense = `select journal_id from journals as j
   where kind = 'EXPENSE' and not exists (select from journals where reverses = j.journal_id)
   order by sequence desc limit 1`;
 
+/** Returns SQL that inserts a journal whose two lines do not cancel out, with made-up digests. */
+const unbalancedJournal = (digested: string) => `insert into journals (
+  journal_id, group_id, sequence, kind, idempotency_key, event_id, event_date, recorded_at,
+  line_count, payload_digest, chain_digest
+)
+select
+  gen_random_uuid(), group_id, max(sequence) + 1, 'SETTLEMENT',
+  'settlement:' || gen_random_uuid(), gen_random_uuid(), '2026-10-25', now(),
+  2, sha256('${digested}'), sha256('${digested}')
+from journals group by group_id;
+insert into postings (
+  journal_id, line, line_count, group_id, member_id, currency, posting_kind, amount_minor
+)
+select
+  j.journal_id, m.line, 2, j.group_id, m.member_id, 'JPY',
+  case m.line when 1 then 'SETTLE_PAY' else 'SETTLE_RECEIVE' end,
+  case m.line when 1 then 5000 else -500 end
+from (select * from journals order by sequence desc limit 1) as j
+join (
+  select group_id, member_id, row_number() over (partition by group_id order by member_id)::integer as line
+  from members
+) as m on m.group_id = j.group_id and m.line <= 2;`;
+
 /**
- * What somebody with the owner's password can do. Guards that stand in the way are switched off for it
- * and on again after, unless that is the sabotage. Each works on whatever ledger there is.
+ * Damage that the database owner can do to any ledger. Each script disables the guards in its way and enables
+ * them again, unless the disabled guard is the damage.
  */
 export const sabotages: Readonly<Record<SabotageName, Sabotage>> = {
   balance: {
@@ -77,27 +100,7 @@ where line = 1 and journal_id = (${newestExpense});`,
   },
   forged: {
     sql: `alter table journals disable trigger journals_sealed;
-insert into journals (
-  journal_id, group_id, sequence, kind, idempotency_key, event_id, event_date, recorded_at,
-  line_count, payload_digest, chain_digest
-)
-select
-  gen_random_uuid(), group_id, max(sequence) + 1, 'SETTLEMENT',
-  'settlement:' || gen_random_uuid(), gen_random_uuid(), '2026-10-25', now(),
-  2, sha256('forged'), sha256('forged')
-from journals group by group_id;
-insert into postings (
-  journal_id, line, line_count, group_id, member_id, currency, posting_kind, amount_minor
-)
-select
-  j.journal_id, m.line, 2, j.group_id, m.member_id, 'JPY',
-  case m.line when 1 then 'SETTLE_PAY' else 'SETTLE_RECEIVE' end,
-  case m.line when 1 then 5000 else -500 end
-from (select * from journals order by sequence desc limit 1) as j
-join (
-  select group_id, member_id, row_number() over (partition by group_id order by member_id)::integer as line
-  from members
-) as m on m.group_id = j.group_id and m.line <= 2;
+${unbalancedJournal("forged")}
 alter table journals enable always trigger journals_sealed;`,
     finds: [
       "unbalancedJournals",
@@ -174,7 +177,7 @@ export const tamperings = [
 
 export type Tampering = (typeof tamperings)[number];
 
-/** What is refused: five times for want of a right, or by a guard. Nobody has to switch anything on. */
+/** Statements that a missing privilege or a guard refuses, with the expected SQLSTATE. */
 export const tamperingStatements: Readonly<
   Record<
     Tampering,
@@ -191,27 +194,7 @@ export const tamperingStatements: Readonly<
   },
   unbalanced: {
     as: "application",
-    sql: `insert into journals (
-  journal_id, group_id, sequence, kind, idempotency_key, event_id, event_date, recorded_at,
-  line_count, payload_digest, chain_digest
-)
-select
-  gen_random_uuid(), group_id, max(sequence) + 1, 'SETTLEMENT',
-  'settlement:' || gen_random_uuid(), gen_random_uuid(), '2026-10-25', now(),
-  2, sha256('x'), sha256('x')
-from journals group by group_id;
-insert into postings (
-  journal_id, line, line_count, group_id, member_id, currency, posting_kind, amount_minor
-)
-select
-  j.journal_id, m.line, 2, j.group_id, m.member_id, 'JPY',
-  case m.line when 1 then 'SETTLE_PAY' else 'SETTLE_RECEIVE' end,
-  case m.line when 1 then 5000 else -500 end
-from (select * from journals order by sequence desc limit 1) as j
-join (
-  select group_id, member_id, row_number() over (partition by group_id order by member_id)::integer as line
-  from members
-) as m on m.group_id = j.group_id and m.line <= 2;`,
+    sql: unbalancedJournal("x"),
     state: "23514",
   },
   late: {

@@ -1,12 +1,9 @@
 import { ledgerFiles } from "receipts:database-files";
 import type { LedgerAnswers, LedgerProtocol } from "../../workers/live-ledger.messages.ts";
-import type { WorkerClient } from "../ask-worker.ts";
-import { clientOf } from "../ask-worker.ts";
 import type { DatabaseFiles, LoadedFiles } from "../database/files.ts";
-import type { Opening } from "../database/opening.ts";
-import { patienceOf } from "../database/opening.ts";
-import type { Action } from "./actions.ts";
-import { ACTIONS_MAX, keepActions, keptActions } from "./actions.ts";
+import { type Opening, openingOptions } from "../database/opening.ts";
+import { clientOf, type WorkerClient } from "../widget/ask-worker.ts";
+import { ACTIONS_MAX, type Action, keepActions, keptActions } from "./actions.ts";
 
 type Ledger = WorkerClient<LedgerProtocol>;
 
@@ -20,24 +17,24 @@ export type Session = {
     | { readonly tag: "same"; readonly bytes: number }
     | { readonly tag: "other" }
     | { readonly tag: "unknown" };
-  /** Whether there were kept steps that could not be repeated, and are no more. */
+  /** Whether saved actions failed to replay and were discarded. */
   readonly dropped: boolean;
   readonly actions: () => readonly Action[];
   /** Asks without changing anything. */
   readonly ask: Ledger["ask"];
-  /** Does it, and keeps it among the steps when it went well. */
+  /** Runs an action, and saves it if it succeeds. */
   readonly perform: <Tag extends Action["tag"]>(
     action: Extract<Action, { readonly tag: Tag }>,
   ) => Promise<LedgerAnswers[Tag]>;
-  /** Ends the database, whatever it is doing: what is asked then rejects. */
+  /** Ends the database at once. Pending and later calls reject. */
   readonly interrupt: () => void;
   /** Repeats these steps on a new database, and goes on from there. */
   readonly restart: (actions: readonly Action[]) => Promise<void>;
 };
 
 /**
- * Opens the published ledger in a worker and brings it to where this tab left it, by the steps that were kept.
- * `deployed` is the text of the published book, where that could be read. Rejects with `NoAnswer`.
+ * Opens the published ledger in a worker and replays this tab's saved actions. `deployed` is the published
+ * book, if it could be fetched. Rejects with `NoAnswer`.
  */
 export async function openSession(
   deployed: Promise<string | undefined>,
@@ -63,7 +60,7 @@ export async function openSession(
     start,
     dropped,
     actions: () => actions,
-    ask: (call, patience) => ledger.ask(call, patience),
+    ask: (call, options) => ledger.ask(call, options),
     perform: async (action) => {
       const answer = await ledger.ask(action);
       if (wentWell(answer) && actions.length < ACTIONS_MAX) {
@@ -92,7 +89,7 @@ async function startLedger(
     type: "module",
   });
   const ledger = clientOf<LedgerProtocol>(worker, opening.stopped);
-  const files = await ledger.ask<"open">({ tag: "open", from }, patienceOf(opening));
+  const files = await ledger.ask<"open">({ tag: "open", from }, openingOptions(opening));
   return { ledger, files };
 }
 
@@ -102,7 +99,7 @@ function compared(book: string, deployed: string | undefined): Session["start"] 
   return { tag: "same", bytes: new TextEncoder().encode(book).length };
 }
 
-/** Refusals of the database or of the program change nothing, and need not be repeated. */
+/** Returns whether an action was accepted. A refused action changes nothing and needs no replay. */
 function wentWell(answer: LedgerAnswers[Action["tag"]]): boolean {
   if (!("ok" in answer)) return true;
   if (!answer.ok) return false;

@@ -1,108 +1,92 @@
 import type { BookJournal } from "@receipts/formats/book.ts";
 import type { JournalKind } from "@receipts/formats/ledger-values.ts";
-import { button, element } from "../element.ts";
+import { mark } from "../../markup/markup.ts";
+import { type Content, element, line } from "../widget/elements.ts";
 import { answerLines, sqlBox } from "./answers.ts";
-import type { LedgerPage, Told } from "./ledger-page.ts";
-import { line, resultPlace } from "./ledger-page.ts";
-import { healedLine, rebuiltLines } from "./rebuilding.ts";
-import type { SabotageName, Tampering } from "./sabotage.ts";
-import { sabotages, tamperingStatements } from "./sabotage.ts";
-import type { StepName } from "./steps.ts";
-import { stepNames } from "./steps.ts";
-import { newId } from "./tell.ts";
-import { foundChecks, verifiedLines } from "./verifying.ts";
+import { newId } from "./events.ts";
+import { type SabotageName, sabotages, type Tampering, tamperingStatements } from "./sabotage.ts";
+import { actionArea, type LedgerState, type Recorded } from "./state.ts";
+import { type StepName, stepNames } from "./steps.ts";
+import { rebuildBalances, verifyLedger } from "./verifying.ts";
+import { words } from "./words.ts";
 
-/** What came of a step, and whether that is what was told before. */
-type Came = { readonly lines: readonly HTMLElement[]; readonly asTold: boolean };
+/** The outcome of a step, and whether it matches the prediction. */
+type Outcome = { readonly lines: Content; readonly asPredicted: boolean };
 
-type Doing = (page: LedgerPage) => Promise<Came>;
+type Step = (page: LedgerState) => Promise<Outcome>;
 
-/** The story in buttons. Each step says what will happen and checks it against what did. */
-export function storyPart(page: LedgerPage): HTMLElement {
-  const { words } = page;
-  return element(
-    "section",
-    "story",
-    element("h3", "", words.things),
-    element("p", "", words.thingsIntro),
-    element(
-      "ol",
-      "",
-      ...stepNames.map((name) => {
-        const { title, told } = words.steps[name];
-        const result = resultPlace();
-        const press = button(words.press, "", () => {
-          void page.act(result, async () => {
-            const { lines, asTold } = await doings[name](page);
-            const verdict = asTold
-              ? element("span", "mark good", words.yes)
-              : element("span", "mark bad", words.no);
-            return [element("p", "verdict", verdict), ...lines];
-          });
-        });
-        press.setAttribute("aria-label", `${words.press}: ${title}`);
-        press.dataset["step"] = name;
-        return element(
-          "li",
-          "",
-          element("p", "", element("b", "", title)),
-          element("p", "soft", told),
-          press,
-          result,
-        );
-      }),
-    ),
-  );
+/** Creates the guided steps. Each predicts its outcome and then checks the prediction. */
+export function storyPart(page: LedgerState): HTMLElement {
+  const steps = stepNames.map((name) => {
+    const { title, prediction } = words.steps[name];
+    const { result, action } = actionArea(page);
+    const perform = async () => {
+      const { lines, asPredicted } = await storySteps[name](page);
+      const verdict = asPredicted ? mark("good", words.yes) : mark("bad", words.no);
+      return [element("p", "verdict", verdict), lines];
+    };
+    const attributes = { "aria-label": `${words.press}: ${title}`, "data-step": name };
+    const text = [line(element("b", "", title)), element("p", "soft", prediction)];
+    return element("li", "", text, action(words.press, perform, attributes), result);
+  });
+  const heading = element("h3", "", words.things);
+  return element("section", "story", heading, line(words.thingsIntro), element("ol", "", steps));
 }
 
-const doings: Readonly<Record<StepName, Doing>> = {
-  spend: (page) => tellDinner(page, { type: "expense.created", version: 1 }, "7000"),
-  amend: (page) => tellDinner(page, { type: "expense.amended", version: 2 }, "7600"),
+const storySteps: Readonly<Record<StepName, Step>> = {
+  spend: (page) => recordDinner(page, { type: "expense.created", version: 1 }, "7000"),
+  amend: (page) => recordDinner(page, { type: "expense.amended", version: 2 }, "7600"),
   remove: async (page) => {
     const expense = dinnerOf(page, 2);
-    if (expense === undefined) return missing(page, "amend");
-    const told = await page.tell({ type: "expense.deleted", expense, version: 2 });
-    return madeOf(told, ["EXPENSE_REVERSAL"]);
+    if (expense === undefined) return missing("amend");
+    const recorded = await page.record({ type: "expense.deleted", expense, version: 2 });
+    return expectJournals(recorded, ["EXPENSE_REVERSAL"]);
   },
   settle: async (page) => {
     const { jonas, mika } = people(page);
-    const told = await page.tell({
+    const recorded = await page.record({
       type: "settlement.recorded",
       settlement: newId(),
       from: jonas,
       to: mika,
       ...yen("1000"),
     });
-    return madeOf(told, ["SETTLEMENT"]);
+    return expectJournals(recorded, ["SETTLEMENT"]);
   },
   unsettle: async (page) => {
     const { jonas, mika } = people(page);
     const payment = page
       .view()
       .present.settlements.find((it) => it.from === jonas && it.to === mika && !it.reversed);
-    if (payment === undefined) return missing(page, "settle");
+    if (payment === undefined) return missing("settle");
     const { settlement } = payment;
-    return madeOf(await page.tell({ type: "settlement.reversed", settlement }), [
+    return expectJournals(await page.record({ type: "settlement.reversed", settlement }), [
       "SETTLEMENT_REVERSAL",
     ]);
   },
   forgive: async (page) => {
     const { jonas: debtor, mika: creditor } = people(page);
-    const told = await page.tell({
+    const recorded = await page.record({
       type: "write_off.recorded",
       writeOff: newId(),
       debtor,
       creditor,
       ...yen("500"),
     });
-    return madeOf(told, ["WRITE_OFF"]);
+    return expectJournals(recorded, ["WRITE_OFF"]);
   },
   rewrite: (page) => refusedAs(page, "update"),
   force: (page) => refusedAs(page, "owner"),
   drift: (page) => brokenBy(page, "balance"),
-  heal: (page) => rebuilt(page, (changed, found) => changed > 0 && found === 0),
+  heal: async (page) => {
+    const { lines, changed, isClean } = await rebuildBalances(page);
+    return { lines, asPredicted: changed > 0 && isClean };
+  },
   forge: (page) => brokenBy(page, "moved"),
-  remains: (page) => rebuilt(page, (changed, found) => changed === 0 && found > 0),
+  remains: async (page) => {
+    const { lines, changed, isClean } = await rebuildBalances(page);
+    return { lines, asPredicted: changed === 0 && !isClean };
+  },
 };
 
 const dinner = "Dinner at the station";
@@ -110,29 +94,29 @@ const day = "2026-10-22";
 
 const yen = (minor: string) => ({ date: day, amount: { currency: "JPY", minor } });
 
-/** The three of the trip, by the order in which the group has them. */
-function people(page: LedgerPage) {
+/** Returns the ids of the group's first three members. */
+function people(page: LedgerState) {
   const [asha = "", jonas = "", mika = ""] = page.group().members.map(({ member }) => member);
   return { asha, jonas, mika };
 }
 
-function dinnerOf(page: LedgerPage, version: number): string | undefined {
+function dinnerOf(page: LedgerState, version: number): string | undefined {
   return page.view().present.expenses.find((it) => it.title === dinner && it.version === version)
     ?.expense;
 }
 
-/** Two payers, and shares of one, one and two. */
-async function tellDinner(
-  page: LedgerPage,
+/** Records or amends a dinner with two payers, shared 1:1:2. */
+async function recordDinner(
+  page: LedgerState,
   about: { readonly type: string; readonly version: number },
   ofAsha: string,
-): Promise<Came> {
+): Promise<Outcome> {
   const isFirst = about.version === 1;
   const expense = isFirst ? newId() : dinnerOf(page, about.version - 1);
-  if (expense === undefined) return missing(page, "spend");
+  if (expense === undefined) return missing("spend");
   const { asha, jonas, mika } = people(page);
   const total = (BigInt(ofAsha) + 5000n).toString();
-  const told = await page.tell({
+  const recorded = await page.record({
     ...about,
     expense,
     date: day,
@@ -151,55 +135,35 @@ async function tellDinner(
       ],
     },
   });
-  return madeOf(told, isFirst ? ["EXPENSE"] : ["EXPENSE_REVERSAL", "EXPENSE"]);
+  return expectJournals(recorded, isFirst ? ["EXPENSE"] : ["EXPENSE_REVERSAL", "EXPENSE"]);
 }
 
-function madeOf({ lines, journals }: Told, kinds: readonly JournalKind[]): Came {
+function expectJournals({ lines, journals }: Recorded, kinds: readonly JournalKind[]): Outcome {
   const made = journals.map(({ kind }) => kind);
-  return { lines, asTold: made.join() === kinds.join() && journals.every(cancelsOut) };
+  return { lines, asPredicted: made.join() === kinds.join() && journals.every(cancelsOut) };
 }
 
 function cancelsOut({ postings }: BookJournal): boolean {
   return postings.reduce((sum, { minor }) => sum + minor, 0n) === 0n;
 }
 
-async function missing({ words }: LedgerPage, before: StepName): Promise<Came> {
-  return { lines: [line(words.firstThat(stepNames.indexOf(before) + 1))], asTold: false };
+async function missing(before: StepName): Promise<Outcome> {
+  return { lines: [line(words.firstThat(stepNames.indexOf(before) + 1))], asPredicted: false };
 }
 
-async function refusedAs(page: LedgerPage, name: Tampering): Promise<Came> {
+async function refusedAs(page: LedgerState, name: Tampering): Promise<Outcome> {
   const { as, sql, state } = tamperingStatements[name];
   const answer = await page.session.ask({ tag: "statements", as, sql });
   return {
-    lines: [...answerLines(answer, page), sqlBox(sql)],
-    asTold: !answer.ok && answer.sqlstate === state,
+    lines: [...answerLines(answer), sqlBox(sql)],
+    asPredicted: !answer.ok && answer.sqlstate === state,
   };
 }
 
-async function brokenBy(page: LedgerPage, name: SabotageName): Promise<Came> {
+async function brokenBy(page: LedgerState, name: SabotageName): Promise<Outcome> {
   const { sql, finds } = sabotages[name];
   await page.session.perform({ tag: "statements", as: "owner", sql });
   await page.refresh();
-  const { verification } = await page.session.ask({ tag: "verify" });
-  return {
-    lines: [...verifiedLines(verification, page), sqlBox(sql)],
-    asTold: foundChecks(verification).join() === finds.join(),
-  };
-}
-
-async function rebuilt(
-  page: LedgerPage,
-  isAsTold: (changed: number, found: number) => boolean,
-): Promise<Came> {
-  const { rebuilt: report } = await page.session.perform({ tag: "rebuild" });
-  await page.refresh();
-  const { verification } = await page.session.ask({ tag: "verify" });
-  return {
-    lines: [
-      ...rebuiltLines(report, page),
-      healedLine(verification, page),
-      ...verifiedLines(verification, page),
-    ],
-    asTold: isAsTold(report.changed.length, foundChecks(verification).length),
-  };
+  const { lines, found } = await verifyLedger(page);
+  return { lines: [lines, sqlBox(sql)], asPredicted: found.join() === finds.join() };
 }

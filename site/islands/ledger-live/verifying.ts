@@ -1,50 +1,50 @@
-import { findingCount } from "@receipts/formats/verification.ts";
-import type { CheckedRow } from "../../data/verification-rows.ts";
-import { checkedRows } from "../../data/verification-rows.ts";
-import type { LedgerAnswers } from "../../workers/live-ledger.messages.ts";
-import { element } from "../element.ts";
-import type { LedgerPage } from "./ledger-page.ts";
-import { line } from "./ledger-page.ts";
+import { findingCount, type Verification } from "@receipts/formats/verification.ts";
+import { type CheckedRow, checkedRows } from "../../data/verification-rows.ts";
+import { amountText, memberName } from "../../views/ledger-text.ts";
+import { element, line, verdictLine } from "../widget/elements.ts";
+import type { LedgerState } from "./state.ts";
+import { terms, words } from "./words.ts";
 
-export type Verified = LedgerAnswers["verify"]["verification"];
-
-/** What a verification read and found, with names and amounts as people write them. */
-export function verifiedLines(
-  verification: Verified,
-  { words, terms, view }: LedgerPage,
-): readonly HTMLElement[] {
+/** Verifies the ledger. Returns the lines to show, and the names of the checks that found something. */
+export async function verifyLedger({ session, view }: LedgerState) {
+  const { verification } = await session.ask({ tag: "verify" });
   const { journals, postings, balances } = verification.scanned;
-  const scanned = line(terms.scanned(journals, postings, balances));
-  if (findingCount(verification) === 0) return [line(words.clean, "good", words.good), scanned];
-  const found = checkedRows(verification, terms, view().book).filter(
-    ({ findings }) => findings.length > 0,
-  );
-  return [line(words.found(found.length), "bad", words.bad), ...found.map(foundPart), scanned];
+  const rows = checkedRows(verification, terms, view().book).filter((it) => it.findings.length > 0);
+  const isClean = findingCount(verification) === 0;
+  const verdict = isClean
+    ? verdictLine("good", words.good, words.clean)
+    : verdictLine("bad", words.bad, words.found(rows.length));
+  const lines = [verdict, rows.map(findingPart), line(terms.scanned(journals, postings, balances))];
+  return { lines, isClean, found: foundChecks(verification) };
 }
 
-function foundPart({ label, findings }: CheckedRow): HTMLElement {
-  const fields = findings.map((finding) =>
-    element(
-      "li",
-      "",
-      ...finding.flatMap(({ name, text }, index) => [
-        index === 0 ? "" : ", ",
-        element("span", "soft", name),
-        " ",
-        text,
-      ]),
-    ),
-  );
-  return element(
-    "div",
-    "finding",
-    element("p", "", element("b", "", label)),
-    element("ul", "", ...fields),
-  );
+/** Rebuilds the balances, then verifies. Returns the lines to show and how many balances changed. */
+export async function rebuildBalances(page: LedgerState) {
+  const { groups, rows, changed } = (await page.session.perform({ tag: "rebuild" })).rebuilt;
+  await page.refresh();
+  const { lines, isClean } = await verifyLedger(page);
+  const items = changed.map(({ member, currency, before, after }) => {
+    const amounts = [before, after].map((minor) =>
+      minor === null
+        ? terms.absent
+        : `${amountText(page.view().book, currency, minor)} ${currency}`,
+    );
+    return element("li", "", `${memberName(page.group(), member)}: ${amounts.join(" → ")}`);
+  });
+  const report = [line(terms.rebuilt(groups, rows, changed.length)), element("ul", "", items)];
+  const outcome = line(isClean ? words.healed : words.unhealed);
+  return { lines: [report, outcome, lines], isClean, changed: changed.length };
 }
 
-/** The checks that found something, by the names they have in the report. */
-export function foundChecks({ deep, ...verification }: Verified): readonly string[] {
+function findingPart({ label, findings }: CheckedRow): HTMLElement {
+  const items = findings.map((finding) => {
+    const fields = finding.map(({ name, text }) => [element("span", "soft", name), ` ${text}`]);
+    return element("li", "", ...fields.map((it, at) => (at === 0 ? it : [", ", it])));
+  });
+  return element("div", "finding", line(element("b", "", label)), element("ul", "", items));
+}
+
+function foundChecks({ deep, ...verification }: Verification): readonly string[] {
   const { unbalancedJournals, unbalancedGroups, driftedBalances, parkedEvents } = verification;
   const main = { unbalancedJournals, unbalancedGroups, driftedBalances, parkedEvents };
   return Object.entries({ ...main, ...deep })

@@ -1,9 +1,8 @@
-import type { Language } from "../../language/language.ts";
-import type { LiveWords } from "./words-en.ts";
-import { en } from "./words-en.ts";
-import { ja } from "./words-ja.ts";
+import { ledgerWords } from "../../language/ledger-words.ts";
+import { liveWords } from "../../language/live-words.ts";
+import { pageLanguage } from "../widget/define.ts";
 
-/** The words of the ledger in this tab, chosen in the browser. */
-export function liveWords(language: Language): LiveWords {
-  return language === "ja" ? ja : en;
-}
+export const words = liveWords[pageLanguage];
+
+/** The ledger's vocabulary, which the static pages use too. */
+export const terms = ledgerWords[pageLanguage];

@@ -1,32 +1,17 @@
+import { defineWidget } from "../widget/define.ts";
+import { lazy, preload } from "../widget/load.ts";
+
 /**
- * `<orders-here>` around the orders of races as the build drew them. What redraws them, and the recorded
- * answers, are loaded when a reader first points at it.
+ * `<orders-here>` makes the rendered orders of a race interactive. Its code and data load when the reader
+ * first points at it.
  */
-class OrdersHere extends HTMLElement {
-  #redraw: Promise<(isOtherRace: boolean) => Promise<void>> | undefined;
-
-  connectedCallback(): void {
-    const ready = () => void this.#loaded().catch(() => undefined);
-    this.addEventListener("pointerenter", ready, { once: true });
-    this.addEventListener("focusin", ready, { once: true });
-    this.addEventListener("input", ({ target }) => {
-      if (!(target instanceof HTMLInputElement)) return;
-      this.#loaded()
-        .then((redraw) => redraw(target.type === "radio"))
-        .catch(() => undefined);
-    });
-  }
-
-  /** What could not be loaded is tried again at the next move. */
-  #loaded(): Promise<(isOtherRace: boolean) => Promise<void>> {
-    this.#redraw ??= import("./redraw-orders.ts")
-      .then(({ ordersIn }) => ordersIn(this))
-      .catch((problem: unknown) => {
-        this.#redraw = undefined;
-        throw problem;
-      });
-    return this.#redraw;
-  }
-}
-
-customElements.define("orders-here", OrdersHere);
+defineWidget("orders-here", (host) => {
+  const load = lazy(async () => (await import("./redraw-orders.ts")).ordersIn(host));
+  preload(host, load);
+  host.addEventListener("input", ({ target }) => {
+    if (!(target instanceof HTMLInputElement)) return;
+    load()
+      .then((redraw) => redraw(target.type === "radio"))
+      .catch(() => undefined);
+  });
+});

@@ -1,44 +1,41 @@
 import { decodeRace } from "@receipts/formats/race.ts";
-import { languageOf } from "../../language/language.ts";
 import { orderWords } from "../../language/order-words.ts";
-import { nodesOf } from "../../markup/dom.ts";
 import {
+  clearestIndex,
   type FinishedOrder,
   finishedOrders,
-  tellingPlace,
 } from "../../views/orders/finished-orders.ts";
 import { orderPart, orderPartNames, type ShownOrder } from "../../views/orders/order-parts.ts";
+import { pageLanguage, partOf } from "../widget/define.ts";
+import { fill } from "../widget/elements.ts";
+import { fetchText } from "../widget/load.ts";
 
-/** Fetches the recorded answers of all races, and gives what shows the order that the controls name. */
+/** Fetches the recorded races. Returns a function that draws the order selected in the controls. */
 export async function ordersIn(host: HTMLElement) {
   const radios = [...host.querySelectorAll<HTMLInputElement>("input[type=radio]")];
-  const slider = host.querySelector<HTMLInputElement>("input[type=range]");
-  if (slider === null) throw new Error("orders without a slider");
-  const language = languageOf(document.documentElement.lang);
+  const slider = partOf<HTMLInputElement>(host, "input[type=range]");
   const races = new Map<string, readonly FinishedOrder[]>();
   for (const { value, dataset } of radios) {
-    const response = await fetch(dataset["artifact"] ?? "");
-    if (!response.ok) throw new Error(`${dataset["artifact"]}: ${response.status}`);
-    races.set(value, finishedOrders(decodeRace(await response.text())));
+    races.set(value, finishedOrders(decodeRace(await fetchText(dataset["artifact"] ?? ""))));
   }
   return async (isOtherRace: boolean): Promise<void> => {
     const run = radios.find(({ checked }) => checked)?.value ?? "";
     const orders = races.get(run) ?? [];
     if (isOtherRace) {
       slider.max = String(orders.length - 1);
-      slider.value = String(tellingPlace(orders));
+      slider.value = String(clearestIndex(orders));
     }
     const at = Number(slider.value);
-    const told = orderWords(language).placeTold(at + 1, orders.length, !!orders[at]?.isBroken);
+    const told = orderWords[pageLanguage].placeTold(at + 1, orders.length, !!orders[at]?.isBroken);
     slider.setAttribute("aria-valuetext", told);
-    draw(host, { language, run, orders, at });
+    draw(host, { language: pageLanguage, run, orders, at });
   };
 }
 
 function draw(host: HTMLElement, shown: ShownOrder): void {
   const before = places(host);
   for (const part of orderPartNames) {
-    host.querySelector(`[data-part=${part}]`)?.replaceChildren(...nodesOf(orderPart(part, shown)));
+    fill(partOf(host, `[data-part=${part}]`), orderPart(part, shown));
   }
   if (matchMedia("(prefers-reduced-motion: reduce)").matches) return;
   // Each box glides from where it was, so that the eye sees what changed places.

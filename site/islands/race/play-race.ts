@@ -1,17 +1,16 @@
-import { editingWords } from "../../language/editing-words.ts";
-import { languageOf } from "../../language/language.ts";
-import { nodesOf } from "../../markup/dom.ts";
 import { type Choices, turnsOf } from "../../views/race/orders.ts";
 import { type RacePart, racePart, racePartNames } from "../../views/race/race-parts.ts";
 import {
+  clearestOrder,
   levelAt,
   type Moment,
   momentOf,
   type RaceState,
   type ShownRace,
-  tellingOrder,
 } from "../../views/race/shown-race.ts";
 import { shareLink } from "../editing/share-link.ts";
+import { pageLanguage, partOf } from "../widget/define.ts";
+import { fill } from "../widget/elements.ts";
 import { decodeRaceLink, encodeRaceLink } from "./race-link.ts";
 import { type Scene, scenesOf } from "./scenes.ts";
 
@@ -20,13 +19,12 @@ export type RacePlayer = {
   readonly act: (what: string) => void;
 };
 
-/** Between two turns of an order that goes by itself. */
+/** The pause between turns during playback. */
 const stepMilliseconds = 420;
 
-/** Fetches the recorded answers, and takes over what the build drew. Rejects when they do not come. */
+/** Fetches the recorded answers and makes the rendered race playable. Rejects if the fetch fails. */
 export async function playRace(host: HTMLElement): Promise<RacePlayer> {
-  const language = languageOf(document.documentElement.lang);
-  const scenes = await scenesOf(host, language);
+  const scenes = await scenesOf(host, pageLanguage);
   const first = scenes.find(({ radio }) => radio.defaultChecked) ?? scenes[0];
   if (first === undefined) throw new Error("a race without a level");
   let { shown, run } = first;
@@ -42,17 +40,14 @@ export async function playRace(host: HTMLElement): Promise<RacePlayer> {
     state = withTried(shown, { ...state, ...next });
     draw(host, momentOf(shown, state));
   };
-  const say = (text: string): void => {
-    const says = host.querySelector("[data-part=says]");
-    if (says !== null) says.textContent = text;
-  };
+  const status = partOf(host, "[data-part=says]");
   const choose = (scene: Scene | undefined): void => {
     if (scene === undefined) return;
     scene.radio.checked = true;
     ({ shown, run } = scene);
     show({ level: scene.level, choices: [], tried: new Set() });
   };
-  /** Takes the turns one after the other, or all at once where nothing should move. */
+  /** Shows the first `taken` turns at once, then plays the rest one by one. */
   const takeAll = (choices: Choices, taken: number): void => {
     show({ choices: choices.slice(0, taken) });
     if (taken < choices.length) {
@@ -67,7 +62,7 @@ export async function playRace(host: HTMLElement): Promise<RacePlayer> {
       (it) => it.run === link?.run && levelAt(it.shown.race, it.level).level === link.level,
     );
     if (!link || !scene || !canTake(scene.shown, scene.level, link.choices)) {
-      say(shown.words.badLink);
+      fill(status, shown.words.badLink);
       return;
     }
     choose(scene);
@@ -77,13 +72,13 @@ export async function playRace(host: HTMLElement): Promise<RacePlayer> {
   const share = async (): Promise<void> => {
     const { level } = levelAt(shown.race, state.level);
     const fragment = encodeRaceLink({ run, level, choices: state.choices });
-    say(await shareLink(fragment, editingWords(language)));
+    fill(status, await shareLink(fragment));
   };
 
   const acts: Readonly<Record<string, (value: string) => void>> = {
     go: (who) => {
       const choices = [...state.choices, Number(who)];
-      // One who can't go now is not taken: the button says why.
+      // Ignore a transaction that cannot move. Its button says why.
       if (canTake(shown, state.level, choices)) show({ choices });
     },
     undo: () => show({ choices: state.choices.slice(0, -1) }),
@@ -91,7 +86,7 @@ export async function playRace(host: HTMLElement): Promise<RacePlayer> {
     level: (at) => choose(scenes[Number(at)]),
     order: (number) => show({ choices: momentOf(shown, state).orders.orderAt(BigInt(number)) }),
     clearest: () => {
-      const choices = tellingOrder(shown, state.level);
+      const choices = clearestOrder(shown, state.level);
       const isStill = matchMedia("(prefers-reduced-motion: reduce)").matches;
       takeAll(choices, isStill ? choices.length : 0);
     },
@@ -112,14 +107,14 @@ function canTake({ race }: ShownRace, level: number, choices: Choices): boolean 
   return turnsOf(race, levelAt(race, level).start, choices) !== undefined;
 }
 
-/** The same state; an order that has come to its end is one of those that were tried. */
+/** Adds the current order to the tried ones if it is complete. */
 function withTried(shown: ShownRace, state: RaceState): RaceState {
   const { next, orders } = momentOf(shown, state);
   if (next.length > 0) return state;
   return { ...state, tried: new Set([...state.tried, orders.firstWith(state.choices)]) };
 }
 
-/** Draws each part anew that changed, and leaves the focus on the control that had it. */
+/** Redraws the parts, and keeps the focus on the same control. */
 function draw(host: HTMLElement, moment: Moment): void {
   const focused = host.contains(document.activeElement) ? document.activeElement : null;
   const does = focused instanceof HTMLElement ? focused.dataset["does"] : undefined;
@@ -130,9 +125,9 @@ function draw(host: HTMLElement, moment: Moment): void {
 }
 
 function drawPart(host: HTMLElement, part: RacePart, moment: Moment): void {
-  const place = host.querySelector(`[data-part=${part}]`);
-  // A slider that is being dragged would be let go of.
-  const slider = place?.querySelector<HTMLInputElement>("input[type=range]");
-  if (slider !== undefined && slider !== null && slider === document.activeElement) return;
-  place?.replaceChildren(...nodesOf(racePart(part, moment, "played")));
+  const place = partOf(host, `[data-part=${part}]`);
+  // Replacing a slider would interrupt a drag.
+  const slider = place.querySelector("input[type=range]");
+  if (slider === null || slider !== document.activeElement)
+    fill(place, racePart(part, moment, "played"));
 }

@@ -1,66 +1,36 @@
-import type { RacePlayer } from "./play-race.ts";
+import { defineWidget, partOf } from "../widget/define.ts";
+import { lazy, preload } from "../widget/load.ts";
 
 /**
- * `<race-here data-run="…">` around a race as the build drew it. What plays it, and
- * its recorded answers, are loaded when a reader first points at it, or follows a link into it.
+ * `<race-here data-run="…">` makes a rendered race playable. Its code and data load when the reader first
+ * points at it or follows a link into it.
  */
-class RaceHere extends HTMLElement {
-  #player: Promise<RacePlayer> | undefined;
-
-  connectedCallback(): void {
-    // Whoever points at it will press something: then the answers are here already.
-    const ready = () => void this.#play().catch(() => undefined);
-    this.addEventListener("pointerenter", ready, { once: true });
-    this.addEventListener("focusin", ready, { once: true });
-    this.addEventListener("click", ({ target }) => {
-      const pressed = target instanceof Element ? target.closest<HTMLElement>("[data-does]") : null;
-      if (pressed === null || pressed instanceof HTMLInputElement) return;
-      this.act(pressed.dataset["does"] ?? "");
-    });
-    this.addEventListener("input", ({ target }) => {
-      if (target instanceof HTMLInputElement) this.act(`${target.dataset["does"]} ${target.value}`);
-    });
-    const follow = () => {
-      const [, run] = /^#r\d+:run=([^&]*)/.exec(location.hash) ?? [];
-      const ownRuns = [...this.querySelectorAll("input")].map(({ dataset }) => dataset["run"]);
-      if (run !== undefined && ownRuns.includes(run)) this.act("follow");
-    };
-    addEventListener("hashchange", follow);
-    follow();
-  }
-
-  /** Does what a control says, such as `go 1`, as soon as the answers are here. */
-  act(what: string): void {
-    this.#play().then(
-      (player) => player.act(what),
-      () => {
-        const says = this.querySelector("[data-part=says]");
-        if (says !== null) says.textContent = this.dataset["failure"] ?? "";
-      },
+defineWidget("race-here", (host) => {
+  const load = lazy(async () => (await import("./play-race.ts")).playRace(host));
+  preload(host, load);
+  const act = (action: string): void =>
+    void load().then(
+      (player) => player.act(action),
+      () => partOf(host, "[data-part=says]").replaceChildren(host.dataset["failure"] ?? ""),
     );
+  host.addEventListener("click", ({ target }) => {
+    const pressed = target instanceof Element ? target.closest<HTMLElement>("[data-does]") : null;
+    if (pressed === null || pressed instanceof HTMLInputElement) return;
+    act(pressed.dataset["does"] ?? "");
+  });
+  host.addEventListener("input", ({ target }) => {
+    if (target instanceof HTMLInputElement) act(`${target.dataset["does"]} ${target.value}`);
+  });
+  // A link elsewhere on the page may choose the level: `data-race="race/doctors" data-level="1"`.
+  for (const link of document.querySelectorAll<HTMLElement>("a[data-race]")) {
+    const { race, level } = link.dataset;
+    if (race === host.dataset["run"]) link.addEventListener("click", () => act(`level ${level}`));
   }
-
-  /** One that could not be loaded is tried again at the next press. */
-  #play(): Promise<RacePlayer> {
-    this.#player ??= import("./play-race.ts")
-      .then(({ playRace }) => playRace(this))
-      .catch((problem: unknown) => {
-        this.#player = undefined;
-        throw problem;
-      });
-    return this.#player;
-  }
-}
-
-customElements.define("race-here", RaceHere);
-
-// A link elsewhere on the page may choose the level of a race: `data-race="race/doctors" data-level="1"`.
-document.addEventListener("click", ({ target }) => {
-  const link = target instanceof Element ? target.closest<HTMLElement>("a[data-race]") : null;
-  if (link === null) return;
-  for (const race of document.querySelectorAll("race-here")) {
-    if (race instanceof RaceHere && race.dataset["run"] === link.dataset["race"]) {
-      race.act(`level ${link.dataset["level"]}`);
-    }
-  }
+  const follow = () => {
+    const [, run] = /^#r\d+:run=([^&]*)/.exec(location.hash) ?? [];
+    const ownRuns = [...host.querySelectorAll("input")].map(({ dataset }) => dataset["run"]);
+    if (run !== undefined && ownRuns.includes(run)) act("follow");
+  };
+  addEventListener("hashchange", follow);
+  follow();
 });

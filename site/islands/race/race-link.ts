@@ -2,8 +2,8 @@ import type { Choices } from "../../views/race/orders.ts";
 import { fieldsOf, fragmentOf, type Refusal } from "../editing/fragment-fields.ts";
 
 /**
- * The turns that a reader chose, as the fragment of an address, without `#`:
- * `r1:run=race/last-ticket&level=read-committed&turns=0110`. A turn is the place of who takes it.
+ * The state in a share link: `r1:run=race/last-ticket&level=read-committed&turns=0110`. Each turn is the
+ * index of a transaction.
  */
 export type RaceLink = {
   readonly run: string;
@@ -19,7 +19,7 @@ export type DecodedRaceLink =
 const format = "r1:";
 const names: ReadonlySet<string> = new Set(["run", "level", "turns"]);
 
-/** The fragment; nothing where it would be too long for a link. */
+/** Returns the fragment, or undefined if it would be too long for a link. */
 export function encodeRaceLink({ run, level, choices }: RaceLink): string | undefined {
   const fields = [
     ["run", run],
@@ -29,7 +29,7 @@ export function encodeRaceLink({ run, level, choices }: RaceLink): string | unde
   return fragmentOf(format, fields);
 }
 
-/** Reads any text whatever. Whether anybody can take these turns only the race itself can say. */
+/** Parses an untrusted fragment. The caller checks that the race allows the turns. */
 export function decodeRaceLink(fragment: string): DecodedRaceLink {
   const read = fieldsOf(fragment, format, (name) => names.has(name));
   if (read.tag !== "fields") return read;

@@ -1,6 +1,7 @@
 import { decodeRace, type Race } from "@receipts/formats/race.ts";
 import type { Language } from "../../language/language.ts";
 import { type ShownRace, shownRace } from "../../views/race/shown-race.ts";
+import { fetchText } from "../widget/load.ts";
 
 /** What a radio button shows: a race at one of its levels. */
 export type Scene = {
@@ -17,16 +18,10 @@ export async function scenesOf(host: HTMLElement, language: Language): Promise<r
   return Promise.all(
     radios.map(async (radio) => {
       const { run = "", artifact = "", document: page = "", level } = radio.dataset;
-      const race = races.get(artifact) ?? fetchRace(artifact);
+      const race = races.get(artifact) ?? fetchText(artifact).then(decodeRace);
       races.set(artifact, race);
       const shown = shownRace(await race, { language, run, document: page });
       return { radio, run, shown, level: Number(level) };
     }),
   );
-}
-
-async function fetchRace(artifact: string): Promise<Race> {
-  const response = await fetch(artifact);
-  if (!response.ok) throw new Error(`${artifact}: ${response.status}`);
-  return decodeRace(await response.text());
 }

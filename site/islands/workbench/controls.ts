@@ -1,53 +1,53 @@
+import { workbenchWords } from "../../language/workbench-words.ts";
+import { pageLanguage, partOf } from "../widget/define.ts";
+import { fill } from "../widget/elements.ts";
 import { ranges, type Settings, wholeIn } from "./settings.ts";
 
-/** The controls as the page has them; their values are the state, so that nothing is kept twice. */
+/** Access to the form. The settings live only in its inputs. */
 export type Controls = {
-  /** What is set, or the first control whose value is out of range. */
-  readonly read: () =>
-    | { readonly ok: true; readonly settings: Settings }
-    | { readonly ok: false; readonly input: HTMLInputElement };
+  /** Returns the settings, or undefined while a number is out of range. */
+  readonly read: () => Settings | undefined;
+  /** Focuses the first number that is out of range, and returns the message for the reader. */
+  readonly explainInvalid: () => string;
   readonly write: (settings: Settings) => void;
-  /** Shows that the batch is neither the sample nor generated, or that it is again. */
+  /** Shows or hides the note that the reader has edited the batch. */
   readonly showOwnBatch: (isOwn: boolean) => void;
   readonly onBatchChange: (listener: () => void) => void;
 };
 
-type Name = "count" | "hotShare" | "seed" | "searchBound";
-
-const recipeNames: readonly Name[] = ["count", "hotShare", "seed"];
+const recipeNames = ["count", "hotShare", "seed"] as const;
+const numberNames = [...recipeNames, "searchBound"] as const;
 
 export function controlsIn(host: HTMLElement): Controls {
-  const input = (name: string): HTMLInputElement => found(host, `input[name="${name}"]`);
+  const input = (name: string): HTMLInputElement => partOf(host, `input[name="${name}"]`);
   const parity = input("parity");
-  const choice = (value: string) => found(host, `input[name="batch"][value="${value}"]`);
-  const showShare = (): void => {
-    const output = host.querySelector("output[data-of=hotShare]");
-    if (output !== null) output.textContent = `${input("hotShare").value} %`;
-  };
+  const choice = (value: string) =>
+    partOf<HTMLInputElement>(host, `input[name="batch"][value="${value}"]`);
+  const showShare = () => fill(partOf(host, "output"), `${input("hotShare").value} %`);
+  const invalid = () =>
+    numberNames.find((it) => wholeIn(input(it).value, ranges[it]) === undefined);
   showShare();
   return {
     read: () => {
-      const values = new Map<Name, number>();
-      for (const name of [...recipeNames, "searchBound"] as const) {
-        const value = wholeIn(input(name).value, ranges[name]);
-        if (value === undefined) return { ok: false, input: input(name) };
-        values.set(name, value);
-      }
-      const value = (name: Name) => values.get(name) ?? 0;
+      if (invalid() !== undefined) return undefined;
+      const value = (name: string) => Number(input(name).value);
       const recipe = { count: value("count"), hotShare: value("hotShare"), seed: value("seed") };
-      const isGenerated = choice("generated").checked;
       return {
-        ok: true,
-        settings: {
-          recipe: isGenerated ? recipe : undefined,
-          parity: parity.checked,
-          searchBound: value("searchBound"),
-        },
+        recipe: choice("generated").checked ? recipe : undefined,
+        parity: parity.checked,
+        searchBound: value("searchBound"),
       };
+    },
+    explainInvalid: () => {
+      const name = invalid();
+      if (name === undefined) return "";
+      input(name).focus();
+      const words = workbenchWords[pageLanguage];
+      return words.outOfRange(words[name], ranges[name].min, ranges[name].max);
     },
     write: ({ recipe, parity: isParity, searchBound }) => {
       choice(recipe === undefined ? "sample" : "generated").checked = true;
-      for (const name of ["count", "hotShare", "seed"] as const) {
+      for (const name of recipeNames) {
         if (recipe !== undefined) input(name).value = String(recipe[name]);
       }
       parity.checked = isParity;
@@ -55,7 +55,7 @@ export function controlsIn(host: HTMLElement): Controls {
       showShare();
     },
     showOwnBatch: (isOwn) => {
-      found(host, ".own-batch").hidden = !isOwn;
+      partOf(host, ".own-batch").hidden = !isOwn;
     },
     onBatchChange: (listener) => {
       for (const name of recipeNames) {
@@ -70,14 +70,4 @@ export function controlsIn(host: HTMLElement): Controls {
       }
     },
   };
-}
-
-/** Throws when the page has no such element: it is made by the same build. */
-export function found<Element extends HTMLElement = HTMLInputElement>(
-  host: HTMLElement,
-  selector: string,
-): Element {
-  const element = host.querySelector<Element>(selector);
-  if (element === null) throw new Error(`the workbench has no ${selector}`);
-  return element;
 }

@@ -21,12 +21,12 @@ import {
 const format = "w1:";
 
 export type Decoded =
-  /** No fragment of the workbench at all: a place on the page, or nothing. */
+  /** The fragment is empty or does not belong to this widget. */
   | { readonly tag: "none" }
   | { readonly tag: "shared"; readonly shared: Shared }
   | { readonly tag: "refused"; readonly why: Refusal };
 
-/** The fragment, or nothing when the state is too large to be put into a link. */
+/** Returns the fragment, or undefined if it would be too long for a link. */
 export async function encodeFragment({
   settings,
   edit,
@@ -50,7 +50,7 @@ export async function encodeFragment({
   return fragmentOf(format, fields);
 }
 
-/** Reads any text whatever; what is not exactly a fragment that `encodeFragment` writes is refused. */
+/** Parses an untrusted fragment. Refuses anything that `encodeFragment` would not write. */
 export async function decodeFragment(fragment: string): Promise<Decoded> {
   const read = fieldsOf(fragment, format, (name) => known.has(name));
   if (read.tag !== "fields") return read;

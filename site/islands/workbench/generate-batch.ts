@@ -1,7 +1,7 @@
-/** What a generated batch is made from; equal ones make equal texts. */
+/** The parameters of a generated batch. Equal recipes give equal text. */
 export type BatchRecipe = {
   readonly count: number;
-  /** Of a hundred transfers, how many touch the hot account on average. */
+  /** The average percentage of transfers that touch the hot account. */
   readonly hotShare: number;
   readonly seed: number;
 };
@@ -15,8 +15,8 @@ const others = ["A", "B", "C"] as const;
 const amountMax = 40;
 
 /**
- * A batch of transfers as a text, one a line. A larger count adds lines and changes none; a larger share
- * sends more of the same transfers over the hot account and leaves the others as they are.
+ * Returns a batch with one transfer on each line. A larger count only appends lines. A larger share reroutes
+ * more transfers through the hot account and leaves the rest unchanged.
  */
 export function generateBatch({ count, hotShare, seed }: BatchRecipe): string {
   const lines = Array.from({ length: count }, (_, at) => transferText(at, hotShare, seed));
@@ -34,7 +34,7 @@ function transferText(at: number, hotShare: number, seed: number): string {
   return `  { "id": "t${at + 1}", "operation": "transfer", "input": { "source": "${source}", "target": "${target}", "amount": "${amount}" } }`;
 }
 
-/** 32 bits from three numbers: the finaliser of MurmurHash3 (Austin Appleby), over each in turn. */
+/** Hashes numbers to 32 bits by applying MurmurHash3's finaliser (Austin Appleby) to each in turn. */
 function mixed(...numbers: readonly number[]): number {
   let hash = 0x9747_b28c;
   for (const number of numbers) {

@@ -8,7 +8,7 @@ export type WorkbenchPlan = {
 };
 
 type PlannedText = {
-  /** As the command writes it. */
+  /** The path as it appears in the command. */
   readonly path: string;
   readonly url: string;
 };

@@ -5,7 +5,7 @@ export type PreparedEdit = (typeof preparedEdits)[number];
 
 type Replacement = readonly [from: string, to: string];
 
-/** Each piece stands once in the handlers as they are published. */
+/** Each text to replace occurs exactly once in the published handlers. */
 const replacements: Readonly<Record<PreparedEdit, readonly Replacement[]>> = {
   "credit-twice": [[".add(amount))", ".add(amount).add(amount))"]],
   "drop-the-debit": [["balance_of(now, source).sub(amount))", "balance_of(now, source))"]],
@@ -21,7 +21,7 @@ const replacements: Readonly<Record<PreparedEdit, readonly Replacement[]>> = {
   ],
 };
 
-/** The handlers with one edit made. Throws where they are no longer the text that it was written for. */
+/** Applies a prepared edit. Throws if the handlers no longer contain the text that it replaces. */
 export function editedHandlers(handlers: string, edit: PreparedEdit): string {
   return replacements[edit].reduce((text, [from, to]) => {
     if (text.split(from).length !== 2)

@@ -1,104 +1,88 @@
-import type { AdmissionWords } from "../../language/admission-words.ts";
-import { element, type Markup } from "../../markup/markup.ts";
+import { admissionWords } from "../../language/admission-words.ts";
+import { workbenchWords } from "../../language/workbench-words.ts";
+import { element, type Markup, mark } from "../../markup/markup.ts";
 import { bands } from "../../views/bands.ts";
 import { priceFigures, type ShowFigure, witnesses, writeRounds } from "../../views/figures.ts";
-import { scrollable } from "../../views/scrollable.ts";
 import { sentence } from "../../views/sentence.ts";
+import {
+  columnHead,
+  numberCell,
+  numberHead,
+  row,
+  rowHead,
+  scrollable,
+  table,
+} from "../../views/table.ts";
 import { independence, verdictTable } from "../../views/verdict-table.ts";
 import type { AdmitAnswer, Certificate } from "../../workers/editor-messages.ts";
 import type { ShownAdmission } from "../../workers/shown-admission.ts";
-import type { WorkbenchWords } from "./workbench-words.ts";
+import { pageLanguage } from "../widget/define.ts";
 
-export type ResultWords = { readonly own: WorkbenchWords; readonly admission: AdmissionWords };
+const words = workbenchWords[pageLanguage];
+const terms = admissionWords[pageLanguage];
 
 type Decided = NonNullable<AdmitAnswer["decided"]>;
 
-/** All that was decided, by the code that draws the published result. */
-export function resultView({ shown }: Decided, words: ResultWords): Markup {
+/** Renders a result with the same views as the published one. */
+export function resultView({ shown }: Decided): Markup {
   const { admission, figures } = shown;
-  const { own, admission: said } = words;
   const show: ShowFigure = (pointer) => figures.get(pointer) ?? "";
   const titled = (title: string, ...content: readonly Markup[]) => [
     element("h3", {}, title),
     content,
   ];
   return [
-    element("p", { class: "why" }, sentence(said.replay(admission.replay))),
-    element("div", { class: "certificate why" }, element("p", {}, own.certifying)),
-    shown.accounts.length > 0 ? titled(own.accounts, accountTable(shown, own)) : undefined,
+    element("p", { class: "why" }, sentence(terms.replay(admission.replay))),
+    element("div", { class: "certificate why" }, element("p", {}, words.certifying)),
+    shown.accounts.length > 0 ? titled(words.accounts, accountTable(shown)) : undefined,
     titled(
-      own.headings.verdicts,
-      firstOf(shown, own),
-      verdictTable(admission, said, () => undefined),
-      shown.accounts.length > 0 ? undefined : independence(admission, said),
+      words.headings.verdicts,
+      firstOf(shown),
+      verdictTable(admission, terms, () => undefined),
+      shown.accounts.length > 0 ? undefined : independence(admission, terms),
     ),
-    titled(own.headings.bands, bands(admission, said, "live-bands")),
+    titled(words.headings.bands, bands(admission, terms, "live-bands")),
     titled(
-      own.headings.cost,
-      writeRounds(said.rounds, show),
-      admission.price === null ? undefined : priceFigures(admission.price, said.rounds, show),
+      words.headings.cost,
+      writeRounds(terms.rounds, show),
+      admission.price === null ? undefined : priceFigures(admission.price, terms.rounds, show),
     ),
     admission.components.length === 0
       ? undefined
-      : titled(own.headings.search, witnesses(admission, said, show)),
+      : titled(words.headings.search, witnesses(admission, terms, show)),
   ];
 }
 
-function firstOf({ admission, counts }: ShownAdmission, own: WorkbenchWords): Markup {
+function firstOf({ admission, counts }: ShownAdmission): Markup {
   const { length } = admission.operations;
   return length === counts.operations
     ? undefined
-    : element("p", {}, own.firstOf(length, counts.operations));
+    : element("p", {}, words.firstOf(length, counts.operations));
 }
 
-/** What adding the result up again came to. */
-export function certificateView(certificate: Certificate, own: WorkbenchWords): Markup {
-  return [element("p", {}, certificateText(certificate, own)), rerunList(certificate, own)];
+/** Shows whether the certificate checker confirmed the result, and which claims only a rerun can check. */
+export function certificateView(certificate: Certificate): Markup {
+  if (!certificate.ok) {
+    const { pointer, found, expected } = certificate;
+    return element("p", {}, mark("bad", words.certificateFails(pointer, found, expected)));
+  }
+  const claims = certificate.rerun.map((claim) => element("li", {}, claim));
+  const summary = element("summary", {}, words.rerunOnly);
+  return [
+    element("p", {}, words.certificateHolds(certificate.checked)),
+    element("details", {}, summary, element("ul", { lang: "en" }, claims)),
+  ];
 }
 
-function certificateText(certificate: Certificate, own: WorkbenchWords): Markup {
-  if (certificate.ok) return own.certificateHolds(certificate.checked);
-  const { pointer, found, expected } = certificate;
-  return element("span", { class: "mark bad" }, own.certificateFails(pointer, found, expected));
-}
-
-function rerunList(certificate: Certificate, own: WorkbenchWords): Markup {
-  if (!certificate.ok) return undefined;
-  return element(
-    "details",
-    {},
-    element("summary", {}, own.rerunOnly),
-    element(
-      "ul",
-      { lang: "en" },
-      certificate.rerun.map((claim) => element("li", {}, claim)),
-    ),
-  );
-}
-
-function accountTable({ accounts, admission }: ShownAdmission, own: WorkbenchWords): Markup {
-  const { key, ...columns } = own.accountColumns;
-  const number = (tag: "th" | "td", text: string) =>
-    element(tag, { class: "number", scope: tag === "th" && "col" }, text);
+function accountTable({ accounts, admission }: ShownAdmission): Markup {
+  const { key, ...columns } = words.accountColumns;
   const rows = accounts.map((account) => {
     const interval = admission.keys.find((it) => it.key === account.key)?.interval;
     const band = interval === undefined ? "" : `${interval.low}–${interval.high}`;
     const { operations, admitted, deferred, turnedAway, inconclusive } = account;
     const cells = [operations, admitted, deferred, turnedAway, inconclusive].map(String);
-    return element(
-      "tr",
-      {},
-      element("th", { scope: "row" }, element("code", {}, account.key)),
-      [...cells, band].map((text) => number("td", text)),
-    );
+    return row(rowHead(element("code", {}, account.key)), [...cells, band].map(numberCell));
   });
-  const head = Object.values(columns).map((name) => number("th", name));
-  return scrollable(own.accounts, [
-    element(
-      "table",
-      { class: "accounts" },
-      element("thead", {}, element("tr", {}, element("th", { scope: "col" }, key), head)),
-      element("tbody", {}, rows),
-    ),
-  ]);
+  const head = [columnHead(key), Object.values(columns).map(numberHead)];
+  return scrollable(words.accounts, table({ class: "accounts", head, rows }));
 }

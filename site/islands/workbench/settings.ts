@@ -38,7 +38,7 @@ export const ranges = {
   searchBound: { min: 0, max: searchBoundMax },
 } as const;
 
-/** The number that a text is, if it is a whole one in the range and written in the one way. */
+/** Parses a whole number without sign or leading zeros. Returns undefined if it is malformed or out of range. */
 export function wholeIn(
   text: string,
   { min, max }: { readonly min: number; readonly max: number },

@@ -1,4 +1,5 @@
 import type { Text } from "../../workers/editor-messages.ts";
+import { fetchText } from "../widget/load.ts";
 import { generateBatch } from "./generate-batch.ts";
 import type { WorkbenchPlan } from "./plan.ts";
 import { editedHandlers, type PreparedEdit, preparedEdits } from "./prepared-edits.ts";
@@ -17,32 +18,19 @@ export type Inputs = {
 
 const generatedPath = "batch-generated.json";
 
-/** The published texts, as this host serves them. */
 export async function fetchTexts({ files }: WorkbenchPlan): Promise<Texts> {
-  const fetched = tabs.map(async (tab): Promise<[Tab, string]> => {
-    const { url } = files[tab];
-    const response = await fetch(url, { cache: "no-cache" });
-    if (!response.ok) throw new Error(`${url}: ${response.status}`);
-    return [tab, await response.text()];
-  });
-  const [batch, spec, policy, handlers, ledger] = (await Promise.all(fetched)).map(
-    ([, text]) => text,
-  );
-  return {
-    batch: batch ?? "",
-    spec: spec ?? "",
-    policy: policy ?? "",
-    handlers: handlers ?? "",
-    ledger: ledger ?? "",
-  };
+  const fetched = tabs.map((tab) => fetchText(files[tab].url, { cache: "no-cache" }));
+  const [batch = "", spec = "", policy = "", handlers = "", ledger = ""] =
+    await Promise.all(fetched);
+  return { batch, spec, policy, handlers, ledger };
 }
 
-/** The text of a tab before anyone edits it: what is published, or what the recipe makes. */
+/** Returns the text of a tab before anyone edits it: what is published, or what the recipe makes. */
 export function unedited(tab: Tab, { recipe }: Settings, published: Texts): string {
   return tab === "batch" && recipe !== undefined ? generateBatch(recipe) : published[tab];
 }
 
-/** What a run is given, under the paths of the published one. */
+/** Returns the inputs of a run, and how they differ from the published ones. */
 export function inputsOf(
   plan: WorkbenchPlan,
   published: Texts,
@@ -67,12 +55,12 @@ export function inputsOf(
   };
 }
 
-/** The tab that a path of a message belongs to. */
+/** Returns the tab that a path of a message belongs to. */
 export function tabOf(path: string, plan: WorkbenchPlan): Tab | undefined {
   return path === generatedPath ? "batch" : tabs.find((tab) => plan.files[tab].path === path);
 }
 
-/** The prepared edit that has led to these handlers, if one has. */
+/** Returns the prepared edit that has led to these handlers, if one has. */
 export function editBehind(
   handlers: string | undefined,
   published: Texts,

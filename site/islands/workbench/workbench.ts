@@ -1,210 +1,136 @@
-import { languageOf } from "../../language/language.ts";
-import { later } from "../editing/later.ts";
-import { shareLink } from "../editing/share-link.ts";
+import { workbenchWords } from "../../language/workbench-words.ts";
+import { debounced } from "../editing/debounced.ts";
+import type { EditorWorker } from "../editing/editor-worker.ts";
+import { keepInAddress, shareLink } from "../editing/share-link.ts";
+import { pageLanguage } from "../widget/define.ts";
+import { say } from "../widget/elements.ts";
+import { failureOf, failureText, messageOf } from "../widget/failure.ts";
+import { bindTask } from "../widget/task.ts";
 import { decodeFragment, encodeFragment } from "./fragment.ts";
-import { type Workbench, workbenchIn } from "./parts.ts";
-import { editedHandlers, type PreparedEdit, preparedEdits } from "./prepared-edits.ts";
-import { runOnce, settingsOf } from "./run.ts";
+import { editedHandlers, preparedEdits } from "./prepared-edits.ts";
+import { runOnce } from "./run.ts";
 import type { Shared, Tab } from "./settings.ts";
-import { editBehind, inputsOf, unedited } from "./texts.ts";
+import { type WorkbenchState, workbenchState } from "./state.ts";
+import { editBehind, inputsOf } from "./texts.ts";
 
-/** Brings the controls of a workbench to life, at once, and then takes over what the address says. */
+const words = workbenchWords[pageLanguage];
+
+/** How often the solver runs before the first press. Browsers optimise code that they have seen run. */
+const warmUps = 4;
+
+/** Connects the controls of the admission workbench, then restores the state in the address. */
 export function mountWorkbench(host: HTMLElement): void {
-  const check = later(() => checkNow(workbench));
-  const workbench = workbenchIn(host, languageOf(document.documentElement.lang), (tab) => {
-    if (tab === "batch") workbench.controls.showOwnBatch(workbench.edited.has("batch"));
-    check();
+  const check = debounced(async () => {
+    const findings = panel.isOpen() ? await checkInputs(state, state.helper) : undefined;
+    if (findings !== undefined) panel.showFindings(findings);
   });
-  const { controls, panel, button, edited } = workbench;
-  const { run, stop } = runs(workbench);
+  const state = workbenchState(host, check);
+  const { controls, panel, status, button, edited } = state;
+  const reportFailure = (problem: unknown) => say(status, failureText(failureOf(problem), words));
+  const onPress = (name: string, work: () => Promise<void>) =>
+    button(name).addEventListener("click", () => void work().catch(reportFailure));
+  const { run } = bindTask(button("run"), button("cancel"), async (stopped) => {
+    const settings = controls.read();
+    if (settings === undefined) say(status, controls.explainInvalid());
+    else if (await runOnce(state, settings, stopped)) void linkOf(state).then(keepInAddress);
+  });
   controls.onBatchChange(() => {
     edited.delete("batch");
-    controls.showOwnBatch(false);
-    void refresh(workbench, ["batch"]).then(check);
+    refresh(state, ["batch"]);
+    check();
   });
-  host.addEventListener("change", () => void refreshSpec(workbench).then(check));
-  button("run").addEventListener("click", run);
-  button("cancel").addEventListener("click", () => {
-    // The button that is about to go would take the focus with it.
-    button("run").focus();
-    stop();
+  host.addEventListener("change", () => {
+    refresh(state, []);
+    check();
   });
-  button("editor").addEventListener("click", async () => {
-    if (panel.isOpen()) closeEditor(workbench);
-    else if (await openEditor(workbench)) check();
+  onPress("editor", () => showEditor(state, !panel.isOpen()).then(check));
+  onPress("copy", async () => {
+    say(status, controls.read() ? await shareLink(await linkOf(state)) : controls.explainInvalid());
   });
-  button("copy").addEventListener("click", () => copyLink(workbench));
   for (const edit of preparedEdits) {
-    button(edit).addEventListener("click", async () => {
-      await applyEdit(workbench, edit);
+    onPress(edit, async () => {
+      edited.set("handlers", editedHandlers((await state.published()).handlers, edit));
+      refresh(state, ["handlers"]);
+      await showEditor(state, true);
+      panel.select("handlers");
       await run();
     });
   }
-  button("reset").addEventListener("click", async () => {
-    const tabs = [...edited.keys()];
+  onPress("reset", async () => {
+    const changed = [...edited.keys()];
     edited.clear();
-    controls.showOwnBatch(false);
     panel.unmark();
-    await refresh(workbench, tabs);
+    refresh(state, changed);
     await run();
   });
-  const takeOver = async (): Promise<void> => {
-    if (!(await tookFragment(workbench))) return;
-    // A reader who follows a link wants to see what it carries.
+  const followLink = async (): Promise<void> => {
+    const decoded = await decodeFragment(location.hash.slice(1));
+    if (decoded.tag === "none") return;
+    if (decoded.tag === "refused") return say(status, words.fragment[decoded.why]);
+    await restore(state, decoded.shared);
     host.scrollIntoView({ block: "start" });
     await run();
   };
-  addEventListener("hashchange", takeOver);
-  // What keeps it from warming up keeps it from running too, and is told then.
-  void takeOver()
-    .then(() => warmUp(workbench))
-    .catch(() => undefined);
+  const follow = () => followLink().catch(reportFailure);
+  addEventListener("hashchange", follow);
+  refresh(state, []);
+  // A failure of the warm-up happens again in the first run, which reports it.
+  void follow().then(() => warmUp(state).catch(() => undefined));
 }
 
-/** How often the solver has run before it is needed: a browser makes code quick that it saw run often. */
-const warmUps = 4;
-
-/** Starts the solver before it is needed. A press in between waits for one question only. */
-async function warmUp({ runner, published, plan, controls, edited }: Workbench): Promise<void> {
-  const read = controls.read();
-  if (!read.ok) return;
-  const { sources, batch } = inputsOf(plan, await published(), read.settings, edited);
-  for (let turn = 0; turn < warmUps; turn += 1)
-    await runner.ask<"check">({ tag: "check", sources, batch });
+/** Starts the solver ahead of time. A press in between waits for one call at most. */
+async function warmUp(state: WorkbenchState): Promise<void> {
+  const settings = state.controls.read();
+  for (let turn = 0; turn < warmUps; turn += 1) await checkInputs(state, state.runner, settings);
 }
 
-/** One run at a time; the address then carries what was run. */
-function runs(workbench: Workbench): {
-  readonly run: () => Promise<void>;
-  readonly stop: () => void;
-} {
-  let running: AbortController | undefined;
-  const run = async (): Promise<void> => {
-    const settings = running === undefined ? settingsOf(workbench) : undefined;
-    if (settings === undefined) return;
-    running = new AbortController();
-    workbench.button("run").setAttribute("aria-disabled", "true");
-    workbench.button("cancel").hidden = false;
-    const hasRun = await runOnce(workbench, settings, running.signal);
-    workbench.button("run").removeAttribute("aria-disabled");
-    if (document.activeElement === workbench.button("cancel")) workbench.button("run").focus();
-    workbench.button("cancel").hidden = true;
-    running = undefined;
-    const fragment = hasRun ? await fragmentOf(workbench) : undefined;
-    if (fragment !== undefined) history.replaceState(history.state, "", `#${fragment}`);
-  };
-  return { run, stop: () => running?.abort() };
+async function checkInputs(
+  state: WorkbenchState,
+  worker: EditorWorker,
+  settings = state.controls.read(),
+) {
+  if (settings === undefined) return undefined;
+  const { sources, batch } = inputsOf(state.plan, await state.published(), settings, state.edited);
+  return worker.ask<"check">({ tag: "check", sources, batch });
 }
 
-async function fragmentOf(workbench: Workbench): Promise<string | undefined> {
-  const read = workbench.controls.read();
-  if (!read.ok) return undefined;
-  const texts = new Map(workbench.edited);
-  const edit = editBehind(texts.get("handlers"), await workbench.published());
+async function linkOf({ controls, edited, published }: WorkbenchState) {
+  const settings = controls.read();
+  const texts = new Map(edited);
+  const edit = editBehind(texts.get("handlers"), await published());
   if (edit !== undefined) texts.delete("handlers");
-  return encodeFragment({ settings: read.settings, edit, texts });
+  return settings && encodeFragment({ settings, edit, texts });
 }
 
-async function copyLink(workbench: Workbench): Promise<void> {
-  if (settingsOf(workbench) === undefined) return;
-  workbench.say(await shareLink(await fragmentOf(workbench), workbench.words));
-}
-
-/** Whether the address held a state, which is now set; a damaged one is told of and changes nothing. */
-async function tookFragment(workbench: Workbench): Promise<boolean> {
-  const decoded = await decodeFragment(location.hash.slice(1));
-  if (decoded.tag === "none") return false;
-  if (decoded.tag === "refused") {
-    workbench.say(workbench.words.fragment[decoded.why]);
-    return false;
-  }
-  try {
-    await takeShared(workbench, decoded.shared);
-    return true;
-  } catch (problem) {
-    workbench.say(
-      workbench.words.broken(problem instanceof Error ? problem.message : String(problem)),
-    );
-    return false;
-  }
-}
-
-async function takeShared(workbench: Workbench, { settings, edit, texts }: Shared): Promise<void> {
-  const { controls, edited } = workbench;
+async function restore(state: WorkbenchState, { settings, edit, texts }: Shared): Promise<void> {
+  const { controls, edited, published } = state;
   const before = [...edited.keys()];
   controls.write(settings);
   edited.clear();
   for (const [tab, text] of texts) edited.set(tab, text);
-  if (edit !== undefined) {
-    edited.set("handlers", editedHandlers((await workbench.published()).handlers, edit));
-  }
+  if (edit !== undefined)
+    edited.set("handlers", editedHandlers((await published()).handlers, edit));
+  refresh(state, ["batch", ...before, ...edited.keys()]);
+}
+
+/** Shows the tab of the chosen specification, and the present text of the tabs that have changed. */
+function refresh({ panel, controls, edited }: WorkbenchState, changed: readonly Tab[]): void {
+  const settings = controls.read();
   controls.showOwnBatch(edited.has("batch"));
-  await refreshSpec(workbench);
-  await refresh(workbench, [...new Set<Tab>(["batch", ...before, ...edited.keys()])]);
+  // A half-typed number makes no batch.
+  panel.refresh(new Set(changed.filter((tab) => tab !== "batch" || settings !== undefined)));
+  if (settings === undefined) return;
+  if (settings.parity) panel.swap("policy", "spec");
+  else panel.swap("spec", "policy");
 }
 
-async function applyEdit(workbench: Workbench, edit: PreparedEdit): Promise<void> {
-  const handlers = editedHandlers((await workbench.published()).handlers, edit);
-  workbench.edited.set("handlers", handlers);
-  if (!(await openEditor(workbench))) return;
-  workbench.panel.replace("handlers", handlers);
-  workbench.panel.select("handlers");
-}
-
-/** Puts into the editor what some tabs hold now. */
-async function refresh(
-  { panel, controls, edited, published }: Workbench,
-  tabs: readonly Tab[],
-): Promise<void> {
-  const read = controls.read();
-  if (!panel.isOpen() || !read.ok) return;
-  const texts = await published();
-  for (const tab of tabs)
-    panel.replace(tab, edited.get(tab) ?? unedited(tab, read.settings, texts));
-}
-
-async function refreshSpec({ panel, controls }: Workbench): Promise<void> {
-  const read = controls.read();
-  if (!read.ok) return;
-  if (read.settings.parity) panel.offer("policy", "spec");
-  else panel.offer("spec", "policy");
-}
-
-async function openEditor(workbench: Workbench): Promise<boolean> {
-  const { words, say, panel } = workbench;
+async function showEditor({ panel, status, button, published }: WorkbenchState, isShown: boolean) {
   try {
-    await workbench.published();
-    await refreshSpec(workbench);
-    await panel.open();
-    const toggle = workbench.button("editor");
-    toggle.setAttribute("aria-expanded", "true");
-    toggle.textContent = words.closeEditor;
-    return true;
+    if (isShown) await published().then(panel.open);
+    else panel.close();
+    button("editor").setAttribute("aria-expanded", String(isShown));
+    button("editor").textContent = isShown ? words.closeEditor : words.openEditor;
   } catch (problem) {
-    say(words.editorBroken(problem instanceof Error ? problem.message : String(problem)));
-    return false;
+    say(status, words.editorBroken(messageOf(problem)));
   }
-}
-
-function closeEditor({ panel, button, words }: Workbench): void {
-  panel.close();
-  button("editor").setAttribute("aria-expanded", "false");
-  button("editor").textContent = words.openEditor;
-}
-
-async function checkNow(workbench: Workbench): Promise<void> {
-  const read = workbench.controls.read();
-  if (!workbench.panel.isOpen() || !read.ok) return;
-  const inputs = inputsOf(
-    workbench.plan,
-    await workbench.published(),
-    read.settings,
-    workbench.edited,
-  );
-  const findings = await workbench.helper.ask<"check">({
-    tag: "check",
-    sources: inputs.sources,
-    batch: inputs.batch,
-  });
-  workbench.panel.showFindings(findings);
 }

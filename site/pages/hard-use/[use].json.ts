@@ -5,7 +5,7 @@ export function getStaticPaths() {
   return hardUses.map((use) => ({ params: { use } }));
 }
 
-/** The counts that the page shows, byte for byte. They stand in no list of audited files. */
+/** Serves the checked-in file unchanged. The audit does not cover it. */
 export function GET({ params }: APIContext): Response {
   const use = hardUses.find((each) => each === params["use"]);
   return use === undefined ? new Response(null, { status: 404 }) : new Response(hardUseText(use));

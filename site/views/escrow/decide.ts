@@ -5,7 +5,7 @@ export type Account = {
   readonly name: string;
   readonly initial: number;
   readonly least: number;
-  /** `undefined` where nothing is too much. */
+  /** Undefined if there is no upper limit. */
   readonly most: number | undefined;
 };
 
@@ -26,7 +26,6 @@ export type Decided = Transfer & {
   };
 };
 
-/** Accounts and transfers of an admission. */
 export function batchOf({ keys, operations }: Pick<Admission, "keys" | "operations">): {
   readonly accounts: readonly Account[];
   readonly transfers: readonly Transfer[];
@@ -51,8 +50,8 @@ export function batchOf({ keys, operations }: Pick<Admission, "keys" | "operatio
 }
 
 /**
- * Takes the transfers in turn, each if it fits at the worst moment: what leaves an account has left, and what
- * arrives has not. The solver does the same for any rules; the build compares the two.
+ * Admits each transfer in turn if it keeps the limits in the worst order. The build checks this small version
+ * against the solver.
  */
 export function decide(
   accounts: readonly Account[],
@@ -77,7 +76,10 @@ export function decide(
   });
 }
 
-/** The admitted transfers and one refused, in an order in which it breaks its limit: the others on that side first. */
+/**
+ * Returns an order in which a refused transfer breaks its limit: after the admitted transfers that push the
+ * same way.
+ */
 export function breakingOrder(decided: readonly Decided[], forced: Decided): readonly Transfer[] {
   const { breaks } = forced;
   const isNear = ({ from, to }: Transfer) =>

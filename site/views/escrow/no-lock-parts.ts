@@ -1,6 +1,6 @@
 import type { Language } from "../../language/language.ts";
 import { type NoLockWords, noLockWords } from "../../language/no-lock-words.ts";
-import { element, type Markup } from "../../markup/markup.ts";
+import { element, type Markup, mark } from "../../markup/markup.ts";
 import { type Account, breakingOrder, type Decided, decide, type Transfer } from "./decide.ts";
 
 /** The transfers as the reader has set them, and the refused one that is forced in. */
@@ -11,11 +11,11 @@ export type Batch = {
   readonly forced: string | undefined;
 };
 
-/** What can be said of each transfer: that any order will do, or a button that forces it in. */
+/** Renders "any order" for an admitted transfer, or a button that forces a refused one in. */
 export function verdictOf(batch: Batch, id: string): Markup {
-  const words = noLockWords(batch.language);
+  const words = noLockWords[batch.language];
   const decided = decide(batch.accounts, batch.transfers).find((it) => it.id === id);
-  if (decided?.breaks === undefined) return element("span", { class: "mark good" }, words.any);
+  if (decided?.breaks === undefined) return mark("good", words.any);
   const isForced = batch.forced === id;
   return element(
     "button",
@@ -27,9 +27,9 @@ export function verdictOf(batch: Batch, id: string): Markup {
 const [width, rowHeight, left] = [560, 52, 26];
 const [lowest, highest] = [-40, 240];
 
-/** A line for each account: what it holds at worst and at best is shaded, what it holds now is a dot. */
+/** Renders a line for each account: what it holds at worst and at best is shaded, what it holds now is a dot. */
 export function pictureOf(batch: Batch): Markup {
-  const words = noLockWords(batch.language);
+  const words = noLockWords[batch.language];
   const decided = decide(batch.accounts, batch.transfers);
   const now = balancesIn(batch, decided);
   return element(
@@ -117,7 +117,7 @@ function placeOf(value: number): number {
   return Math.round(left + ((within - lowest) / (highest - lowest)) * (width - left - 10));
 }
 
-/** The balances after the order in which a forced transfer breaks a rule; the first ones where none is forced. */
+/** Returns the balances after the forced transfer has broken its limit, or the initial ones if none is forced. */
 function balancesIn(batch: Batch, decided: readonly Decided[]): ReadonlyMap<string, number> {
   const balances = new Map(batch.accounts.map(({ name, initial }) => [name, initial]));
   for (const { from, to, amount } of orderOf(batch, decided)) {
@@ -132,9 +132,9 @@ function orderOf({ forced }: Batch, decided: readonly Decided[]): readonly Trans
   return transfer === undefined ? [] : breakingOrder(decided, transfer);
 }
 
-/** How many need no lock and why the first of the others does; or the order that has just broken a rule. */
+/** Reports how many transfers need no lock and why the first refused one does, or which order broke a limit. */
 export function saysOf(batch: Batch): Markup {
-  const words = noLockWords(batch.language);
+  const words = noLockWords[batch.language];
   const decided = decide(batch.accounts, batch.transfers);
   const order = orderOf(batch, decided);
   const last = decided.find(({ id }) => id === order.at(-1)?.id)?.breaks;

@@ -3,7 +3,7 @@ import { isBroken, turnsAt, type WalkedTurn } from "@receipts/formats/race-walk.
 
 /** A statement that came to its end. */
 export type FinishedStep = WalkedTurn & {
-  /** Who would have had to wait for a lock at that moment, by their places. */
+  /** The indexes of the transactions that would have to wait for a lock at that moment. */
   readonly waiting: readonly number[];
 };
 
@@ -13,8 +13,8 @@ export type FinishedOrder = {
 };
 
 /**
- * The orders in which statements can end, at the race's first level. A race also counts when a transaction
- * begins to wait; here such a turn is none, because it changes nothing.
+ * Returns the orders in which statements can finish at the race's first level. Skips turns that only start a
+ * wait, since they change nothing.
  */
 export function finishedOrders(race: Race): readonly FinishedOrder[] {
   const orders: FinishedOrder[] = [];
@@ -34,10 +34,7 @@ export function finishedOrders(race: Race): readonly FinishedOrder[] {
   return orders;
 }
 
-/**
- * Whether it is of no matter when a transaction begins to wait: all orders whose statements end one after
- * the other in the same way keep the rules, or all break one.
- */
+/** Returns whether each verdict depends only on the order in which statements finish, and not on when waits start. */
 export function waitingChangesNothing(race: Race): boolean {
   const known = new Map(
     finishedOrders(race).map((it) => [it.steps.map(({ who }) => who).join(" "), it.isBroken]),
@@ -60,8 +57,8 @@ function startOf({ levels }: Race): number {
   return level.start;
 }
 
-/** The place of the order that shows most: one that fails, else one that delivers most, told in few turns. */
-export function tellingPlace(orders: readonly FinishedOrder[]): number {
+/** Returns the index of the best example. Prefers failing orders, then more rows, then fewer switches. */
+export function clearestIndex(orders: readonly FinishedOrder[]): number {
   const weights = orders.map(({ steps, isBroken }) => {
     const changes = steps.filter(({ who }, at) => at > 0 && who !== steps[at - 1]?.who).length;
     const rows = steps.at(-1)?.committed.reduce((sum, table) => sum + table.rows.length, 0) ?? 0;

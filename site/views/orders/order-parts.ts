@@ -22,7 +22,7 @@ export function orderPart(part: (typeof orderPartNames)[number], shown: ShownOrd
     case "says":
       return says(shown);
     case "place":
-      return orderWords(language).place(at + 1, orders.length);
+      return orderWords[language].place(at + 1, orders.length);
     case "strip":
       return strip(orders, at);
   }
@@ -34,10 +34,10 @@ function orderAt({ orders, at }: ShownOrder): FinishedOrder {
   return order;
 }
 
-/** A lane for each transaction; a column for each statement, in the order in which they ended. */
+/** Renders a lane for each transaction; a column for each statement, in the order in which they ended. */
 function board(shown: ShownOrder): Markup {
   const { language, run } = shown;
-  const words = orderWords(language);
+  const words = orderWords[language];
   const story = orderStory(language, run);
   const { steps, isBroken } = orderAt(shown);
   const wrong = isBroken ? wrongStep(story, steps) : undefined;
@@ -88,7 +88,7 @@ function board(shown: ShownOrder): Markup {
   ];
 }
 
-/** Where the order goes wrong before a reader's eyes: what the relay gives out, or what it never will. */
+/** Returns the step to highlight in a failing order: the relay's delivery, or the commit that it misses. */
 function wrongStep(story: OrderStory, steps: readonly FinishedStep[]): FinishedStep | undefined {
   const isCommit = ({ statement }: FinishedStep) => /^commit/i.test(statement.text);
   return steps.findLast((step) => isCommit(step) === (story.missed !== undefined));
@@ -114,7 +114,7 @@ function valuesOf(step: FinishedStep): readonly string[] {
   return rows.flat().filter((value) => typeof value === "string");
 }
 
-/** For each transaction the number that it was given. */
+/** Returns the number that each transaction drew. */
 function numbersOf(story: OrderStory, steps: readonly FinishedStep[]): readonly string[] {
   return story.names.map((_, lane) => {
     const values = steps.filter(({ who }) => who === lane).flatMap(valuesOf);
@@ -124,12 +124,12 @@ function numbersOf(story: OrderStory, steps: readonly FinishedStep[]): readonly 
 
 function says(shown: ShownOrder): Markup {
   const { language, run } = shown;
-  const words = orderWords(language);
+  const words = orderWords[language];
   const story = orderStory(language, run);
   const { steps, isBroken } = orderAt(shown);
   const space = language === "ja" ? "" : " ";
   if (isBroken) {
-    // The relay takes numbers too; only those of the writers tell why.
+    // Omit the relay's number: only the writers' numbers explain the failure.
     const numbers = numbersOf(story, steps).slice(0, -1);
     return [element("strong", { class: "mark bad" }, story.broken), space, story.why(numbers)];
   }
@@ -138,7 +138,7 @@ function says(shown: ShownOrder): Markup {
   return [element("strong", { class: "mark good" }, words.right), space, words.kept[count]];
 }
 
-/** A square for each order, the failing ones red, the one that is looked at framed. */
+/** Renders a square for each order, the failing ones red, the one that is looked at framed. */
 function strip(orders: readonly FinishedOrder[], at: number): Markup {
   const squares = (isBroken: boolean) =>
     orders.flatMap((order, place) =>

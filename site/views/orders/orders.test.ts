@@ -3,7 +3,7 @@ import { decodeRace } from "@receipts/formats/race.ts";
 import { describe, expect, test } from "vitest";
 import { languages } from "../../language/language.ts";
 import { htmlOf } from "../../markup/html.ts";
-import { finishedOrders, tellingPlace, waitingChangesNothing } from "./finished-orders.ts";
+import { clearestIndex, finishedOrders, waitingChangesNothing } from "./finished-orders.ts";
 import { orderPart, orderPartNames } from "./order-parts.ts";
 
 const accepted = new URL("../../../accepted/", import.meta.url);
@@ -42,7 +42,7 @@ describe.each(counted)("%s", (run, model) => {
 
 test("the failing order shows who waited, and what the relay gives out", () => {
   const orders = finishedOrders(raceOf("relay-below-watermark"));
-  const at = tellingPlace(orders);
+  const at = clearestIndex(orders);
   expect(orders[at]?.isBroken).toBe(true);
   const shown = { language: "en", run: "race/relay-below-watermark", orders, at } as const;
   const board = htmlOf(orderPart("board", shown));

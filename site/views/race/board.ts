@@ -4,22 +4,22 @@ import {
   type Box,
   courseOf,
   type Drawn,
-  deedOf,
   type Standing,
   standings,
   valuesIn,
+  wordsFor,
 } from "./course.ts";
 import { longestFrom, type Moment, type ShownRace } from "./shown-race.ts";
 
-/** Whether the picture is played with, or only looked at: then nothing in it can be pressed. */
+/** Whether the picture is interactive or static. */
 export type Use = "played" | "read";
 
 /** With more columns than this, a word needs smaller letters to stay whole. */
 const columnsMax = 12;
 
 /**
- * The players, and beside them a column for each turn: what each did, and below it what others see. The
- * turns to come are empty columns, so that nothing moves when they fill.
+ * Renders the players, and beside them a column for each turn: what each did, and below it what others see.
+ * The turns to come are empty columns, so that nothing moves when they fill.
  */
 export function boardOf(moment: Moment, use: Use): Markup {
   const { shown } = moment;
@@ -64,7 +64,7 @@ function player({ shown, state }: Moment, standing: Standing, who: number, use: 
     const { statement } = standing.turn;
     const says = [
       name,
-      ` ${deedOf(shown, statement).next}`,
+      ` ${wordsFor(shown, statement).next}`,
       " ",
       element("code", {}, statement.text),
     ];
@@ -74,7 +74,7 @@ function player({ shown, state }: Moment, standing: Standing, who: number, use: 
   }
   const told = { waits: words.waiting, refused: words.wasRefused, done: words.isDone };
   const says = [name, ` ${told[standing.tag]}`];
-  // A button that is no use any more keeps its place, and the focus that it may have.
+  // A disabled button stays in place, so that it keeps the focus.
   return use === "played" && state.choices.length > 0
     ? element(
         "button",
@@ -125,7 +125,7 @@ function valuesBelow(values: readonly string[], isChanged: boolean): Markup {
   );
 }
 
-/** A turn that nobody has taken; of the very next one, who could take it. */
+/** Renders an empty column for a future turn. The next one previews the possible moves. */
 function aheadColumn(moment: Moment, standing: readonly Standing[], isFirst: boolean): Markup {
   const { shown } = moment;
   const ghost = (it: Standing | undefined, who: number): Markup =>
@@ -133,7 +133,7 @@ function aheadColumn(moment: Moment, standing: readonly Standing[], isFirst: boo
       ? element(
           "span",
           { class: "box ghost", "data-does": `go ${who}` },
-          `${deedOf(shown, it.turn.statement).next}?`,
+          `${wordsFor(shown, it.turn.statement).next}?`,
         )
       : undefined;
   return element(

@@ -1,7 +1,7 @@
 import { element, type Markup } from "../../markup/markup.ts";
 import { leftAt, type Moment } from "./shown-race.ts";
 
-/** What can be done besides taking turns. */
+/** Renders the buttons below the board. */
 export function controlsOf({ shown, state, start }: Moment): Markup {
   const { words } = shown;
   const canFail = leftAt(shown, start).broken > 0n;
@@ -14,7 +14,7 @@ export function controlsOf({ shown, state, start }: Moment): Markup {
   ];
 }
 
-/** One that is no use now keeps its place, and the focus that it may have. */
+/** Renders a button. `aria-disabled` lets a disabled one keep the focus. */
 function control(does: string, label: string, isOff = false): Markup {
   const attributes = { type: "button", "data-does": does, "aria-disabled": isOff && "true" };
   return element("button", attributes, label);

@@ -5,7 +5,7 @@ import {
   type WalkedTurn,
 } from "@receipts/formats/race-walk.ts";
 import type { Watched } from "../../language/race-stories.ts";
-import type { Deed } from "../../language/race-words.ts";
+import type { StatementWords } from "../../language/race-words.ts";
 import { leftAt, type Moment, type ShownRace } from "./shown-race.ts";
 
 /** What one transaction did in a turn, in the words of a box. */
@@ -25,12 +25,12 @@ export type Drawn = {
   readonly isLate: boolean;
 };
 
-/** How things stand with one transaction. */
+/** The status of one transaction. */
 export type Standing =
   | { readonly tag: "next"; readonly turn: WalkedTurn }
   | { readonly tag: "waits" | "done" | "refused" };
 
-/** Each turn with the answers in it. One that waits has its box where it is answered, in another's turn. */
+/** Returns the boxes and values of each turn. A blocked statement's answer appears in the turn that unblocks it. */
 export function courseOf({ shown, turns, start }: Moment): readonly Drawn[] {
   const { words, race, watched } = shown;
   const sent: (RaceStatement | undefined)[] = race.transactions.map(() => undefined);
@@ -60,7 +60,7 @@ function isHopeless(shown: ShownRace, node: number): boolean {
   return all === broken;
 }
 
-/** For each transaction, what it can do now, or why it can't. */
+/** Returns each transaction's next turn, or why it has none. */
 export function standings({ shown, turns, next }: Moment): readonly Standing[] {
   return shown.race.transactions.map((_, who) => {
     const turn = next.find((it) => it.who === who);
@@ -79,15 +79,15 @@ export function standings({ shown, turns, next }: Moment): readonly Standing[] {
 
 function boxOf(shown: ShownRace, statement: RaceStatement, answer: RaceAnswer): Box {
   if ("refused" in answer) return { kind: "refused", says: shown.words.isRefused };
-  const deed = deedOf(shown, statement);
+  const deed = wordsFor(shown, statement);
   const values = answer.rows?.flat().map(valueText);
   const isNothing = values === undefined ? / 0$/.test(answer.done) : values.length === 0;
   const said = isNothing ? deed.nothing : deed.did;
   return { kind: kindOf(statement), says: said.replace("#", (values ?? []).join(", ")) };
 }
 
-/** The words for a statement: the story's own, or those for all races. */
-export function deedOf({ story, words }: ShownRace, { text }: RaceStatement): Deed {
+/** Returns the description of a statement, from the race's story or else the generic ones. */
+export function wordsFor({ story, words }: ShownRace, { text }: RaceStatement): StatementWords {
   const found = [...(story.deeds ?? []), ...words.deeds].find(({ starts }) =>
     text.trimStart().toLowerCase().startsWith(starts),
   );
@@ -100,7 +100,7 @@ function kindOf({ text }: RaceStatement): Box["kind"] {
   return /^\s*(select|with|show|table|values)\b/i.test(text) ? "reads" : "writes";
 }
 
-/** What stands in the watched columns, each as one short text. */
+/** Returns the content of each watched column as a short text. */
 export function valuesIn(
   watched: readonly Watched[],
   tables: readonly CommittedTable[],
@@ -119,7 +119,7 @@ function isTrue(value: RaceValue | undefined): boolean {
   return value === "t" || value === "true";
 }
 
-/** A value in a few letters, with a minus sign as wide as a digit. */
+/** Formats a value in a few letters, with a minus sign as wide as a digit. */
 function valueText(value: RaceValue): string {
   if (value === null) return "null";
   if (typeof value !== "string") return "…";

@@ -2,7 +2,7 @@ import type { RaceAnswer, RaceStatement, RaceValue } from "@receipts/formats/rac
 import { element, type Markup } from "../../markup/markup.ts";
 import type { Moment } from "./shown-race.ts";
 
-/** Every statement as it was sent, and every answer as it came, in the order of the turns. */
+/** Renders every statement as it was sent, and every answer as it came, in the order of the turns. */
 export function logOf({ shown, turns }: Moment): Markup {
   const { words, race } = shown;
   if (turns.length === 0) return element("p", {}, words.nothingSent);

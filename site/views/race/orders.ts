@@ -1,10 +1,10 @@
 import type { Race } from "@receipts/formats/race.ts";
 import { type OrdersLeft, turnsAt, type WalkedTurn } from "@receipts/formats/race-walk.ts";
 
-/** Who goes next, turn by turn, by their places in the list of transactions. */
+/** The index of the transaction that moves in each turn. */
 export type Choices = readonly number[];
 
-/** The turns that these choices lead through; `undefined` where somebody is chosen who can't go. */
+/** Returns the turns for these choices, or undefined if a chosen transaction cannot move. */
 export function turnsOf(
   race: Race,
   start: number,
@@ -22,7 +22,7 @@ export function turnsOf(
 /** The whole orders of a level, numbered from 0: first those in which the first transaction goes first. */
 export type Numbered = {
   readonly orderAt: (number: bigint) => Choices;
-  /** The first order that begins with these choices. */
+  /** Returns the first order that begins with these choices. */
   readonly firstWith: (choices: Choices) => bigint;
 };
 

@@ -7,7 +7,7 @@ import { htmlOf } from "../../markup/html.ts";
 import { courseOf, standings } from "./course.ts";
 import { type Choices, turnsOf } from "./orders.ts";
 import { racePart, racePartNames } from "./race-parts.ts";
-import { type Moment, momentOf, shownRace, tellingOrder } from "./shown-race.ts";
+import { clearestOrder, type Moment, momentOf, shownRace } from "./shown-race.ts";
 
 const folder = new URL("../../../formats/golden/races/", import.meta.url);
 const races = readdirSync(folder).map((file) => ({
@@ -115,7 +115,7 @@ describe("the last ticket", () => {
 
 test("where a lock mends the race, the order to see is one in which somebody waits for it", () => {
   const { shown } = momentIn("last-ticket-for-update", []);
-  const waiting = courseOf(momentIn("last-ticket-for-update", tellingOrder(shown, 0)));
+  const waiting = courseOf(momentIn("last-ticket-for-update", clearestOrder(shown, 0)));
   expect(waiting.map(({ boxes }) => boxes.map((box) => box?.says)).slice(0, 4)).toEqual([
     ["sees 1", undefined],
     [undefined, "waits"],

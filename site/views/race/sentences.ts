@@ -3,7 +3,7 @@ import type { Use } from "./board.ts";
 import { standings } from "./course.ts";
 import { leftAt, levelAt, type Moment, type ShownRace } from "./shown-race.ts";
 
-/** How many orders of the level break the rule; the numbers lead to where the document has them. */
+/** Reports how many orders break the rule, with links to those numbers in the result. */
 export function factOf({ shown, state }: Moment, use: Use): Markup {
   const { words, race, story } = shown;
   const { orders, broken, outcomes } = levelAt(race, state.level);
@@ -33,7 +33,7 @@ function figure({ document }: ShownRace, at: string, text: string): Markup {
   return element("a", { class: "figure", href: `${document}${at}` }, text);
 }
 
-/** The one sentence that changes: what the last turn means for all that can follow. */
+/** Reports which outcomes are still possible after the last turn. */
 export function saysOf(moment: Moment): Markup {
   const { shown, turns, next } = moment;
   if (next.length === 0) return endingOf(moment);

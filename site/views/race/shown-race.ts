@@ -10,16 +10,16 @@ import { type RaceStory, raceStory, type Watched } from "../../language/race-sto
 import { type RaceWords, raceWords } from "../../language/race-words.ts";
 import { type Choices, type Numbered, numbered, turnsOf } from "./orders.ts";
 
-/** A race in a language, with what is counted once for all that is shown of it. */
+/** A race with its texts and precomputed counts. */
 export type ShownRace = {
   readonly race: Race;
   readonly words: RaceWords;
   readonly story: RaceStory;
-  /** The transactions, as a reader is told of them. */
+  /** The display names of the transactions. */
   readonly names: readonly string[];
   readonly watched: readonly Watched[];
   readonly left: readonly OrdersLeft[];
-  /** Where on the run's page the values of the document are, less the pointer. */
+  /** The address of the result on the run's page. Append a pointer to link to a value. */
   readonly document: string;
 };
 
@@ -30,7 +30,7 @@ export type RaceState = {
   readonly choices: Choices;
   /** Whole orders of this level, by their numbers. */
   readonly tried: ReadonlySet<bigint>;
-  /** Whether the ends of orders are shown that were not tried. */
+  /** Whether to show the outcomes of untried orders. */
   readonly isRevealed: boolean;
 };
 
@@ -41,7 +41,7 @@ export type Asked = {
 };
 
 export function shownRace(race: Race, { language, run, document }: Asked): ShownRace {
-  const words = raceWords(language);
+  const words = raceWords[language];
   const rule = race.rules.map(({ name }) => name).join("; ");
   const story = raceStory(language, run) ?? {
     failing: words.failing,
@@ -59,7 +59,7 @@ export function shownRace(race: Race, { language, run, document }: Asked): Shown
   };
 }
 
-/** The columns that are not the same in all states of the committed tables. */
+/** Returns the columns that are not the same in all states of the committed tables. */
 function changing({ tables, committed, contents }: Race): readonly Watched[] {
   return tables.flatMap(({ name, columns }, table) =>
     columns.flatMap((column, at) => {
@@ -84,7 +84,7 @@ export type Moment = {
   readonly orders: Numbered;
 };
 
-/** Throws where the state names turns that nobody can take: `turnsOf` says so before. */
+/** Returns what to draw for a state. Throws on impossible choices, which callers can detect with `turnsOf`. */
 export function momentOf(shown: ShownRace, state: RaceState): Moment {
   const { race, left } = shown;
   const start = levelAt(race, state.level).start;
@@ -101,14 +101,14 @@ export function levelAt(race: Race, at: number): Race["levels"][number] {
   return level;
 }
 
-/** All orders that go on from a node, and those of them that break a rule. */
+/** Returns how many orders continue from a node, and how many of them break a rule. */
 export function leftAt({ left }: ShownRace, node: number): OrdersLeft {
   const found = left[node];
   if (found === undefined) throw new Error(`a race has no node ${node}`);
   return found;
 }
 
-/** How many turns the longest order has that goes on from a node. */
+/** Returns how many turns the longest order has that goes on from a node. */
 export function longestFrom({ race }: ShownRace, start: number): number {
   const known = new Map<number, number>();
   const from = (at: number): number => {
@@ -123,8 +123,8 @@ export function longestFrom({ race }: ShownRace, start: number): number {
   return from(start);
 }
 
-/** The order that shows most: one that breaks a rule, else one in which somebody is refused, or waits. */
-export function tellingOrder({ race }: ShownRace, level: number): Choices {
+/** Returns the best example: an order that breaks a rule, else one with a refusal, else one with a wait. */
+export function clearestOrder({ race }: ShownRace, level: number): Choices {
   const { outcomes, start } = levelAt(race, level);
   const [first] = outcomes;
   if (first === undefined || first.broken.length > 0) return first?.clearest ?? [];
@@ -132,7 +132,7 @@ export function tellingOrder({ race }: ShownRace, level: number): Choices {
   return refusing?.clearest ?? waitingOrder(race, start) ?? first.clearest;
 }
 
-/** The order in which somebody waits soonest; `undefined` where nobody ever does. */
+/** Returns the order in which somebody waits soonest; `undefined` where nobody ever does. */
 function waitingOrder(race: Race, start: number): Choices | undefined {
   const met = new Set([start]);
   const paths: { readonly node: number; readonly choices: Choices }[] = [

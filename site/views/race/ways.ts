@@ -5,12 +5,12 @@ import type { Use } from "./board.ts";
 import type { Choices } from "./orders.ts";
 import { leftAt, longestFrom, type Moment, type ShownRace } from "./shown-race.ts";
 
-/** As many orders have a little picture each; more are one strip. */
+/** Up to this count each order gets a thumbnail. More orders share one strip. */
 const picturesMax = 40n;
 /** More orders than this are not drawn at all. */
 const stripMax = 5000n;
 
-/** All orders of the level: a picture for each, or a strip to drag through. */
+/** Renders all orders of the level: a picture for each, or a strip to drag through. */
 export function waysOf(moment: Moment, use: Use): Markup {
   const { all } = leftAt(moment.shown, moment.start);
   if (all > stripMax) return undefined;
@@ -59,7 +59,7 @@ function way(moment: Moment, { number, use, ending }: Way): Markup {
   const hasBegun = state.choices.every((who, turn) => order[turn] === who);
   const attributes = {
     type: "button",
-    // Those that can't come any more step back, until the order is whole.
+    // Dim the orders that are no longer reachable, until the current one is complete.
     class: `way ${kind}${!hasBegun && next.length > 0 ? " out" : ""}`,
     "data-does": `order ${number}`,
     "aria-label": label,
@@ -78,7 +78,7 @@ function endingWords(
 
 type Size = { readonly rows: number; readonly columns: number };
 
-/** An order as steps of a stair: a square for each turn, in the row of who took it. */
+/** Draws an order as a square for each turn, in the row of its transaction. */
 function picture(order: Choices, { rows, columns }: Size): Markup {
   const squares = order.map((who, turn) => `M${turn * 8} ${who * 8}h7v7h-7z`).join("");
   return element(
@@ -120,7 +120,7 @@ function strip(moment: Moment, all: bigint, use: Use): Markup {
   ];
 }
 
-/** Of each whole order that goes on from a node, by its number, whether it breaks a rule. */
+/** Returns, for each order that continues from a node, whether it breaks a rule. */
 function endingsFrom({ nodes }: Race, start: number): readonly boolean[] {
   const known = new Map<number, readonly boolean[]>();
   const from = (at: number): readonly boolean[] => {

@@ -5,7 +5,7 @@ import { sizeOf } from "../../islands/database/files.ts";
 /** How much of the database has arrived, in bytes as published. */
 export type Loaded = { readonly received: number; readonly total: number };
 
-/** The files, to be handed on, and the same with the engine compiled, to start from. */
+/** The raw files for the next worker, and the compiled form for this one. */
 type ReadyFiles = { readonly files: LoadedFiles; readonly ready: EngineFiles };
 
 /**
@@ -31,7 +31,7 @@ export async function loadFiles(
   return { files: { engine: bytes, bundle, image }, ready: { engine, bundle, image } };
 }
 
-/** Compiles the engine: in the thread that starts it, since no other may be allowed to hold the result. */
+/** Compiles the engine in this worker, because the page may not hold a compiled module. */
 export async function readyToStart({ engine, ...files }: LoadedFiles): Promise<EngineFiles> {
   return { ...files, engine: await WebAssembly.compile(await engine.arrayBuffer()) };
 }
@@ -43,7 +43,7 @@ async function compiled(
   const [kept, code] = (await arriving(file, more)).tee();
   const headers = { "content-type": "application/wasm" };
   const compiling = WebAssembly.compileStreaming(new Response(code, { headers }));
-  // Where bytes are missing, that is what is told, and not what the compiler makes of it.
+  // Report an incomplete download, not the compile error that it causes.
   compiling.catch(() => undefined);
   return { bytes: await whole(file, kept), engine: await compiling };
 }
@@ -58,7 +58,7 @@ async function whole(file: DatabaseFile, stream: ReadableStream): Promise<Blob> 
 
 type Bytes = Uint8Array<ArrayBuffer>;
 
-/** The bytes of a file, inflated. `more` hears of no more than are published. */
+/** Streams a file, inflated. The byte counts passed to `more` never exceed the published size. */
 async function arriving(
   file: DatabaseFile,
   more: (bytes: number) => void,
@@ -86,7 +86,7 @@ async function arriving(
 
 type Controller = ReadableStreamDefaultController<Bytes>;
 
-/** A host may have declared the file as encoded, so that the browser has inflated it already. */
+/** Detects gzip. The browser has already inflated a file that the host declared as encoded. */
 function isGzip(bytes: Bytes | undefined): boolean {
   return bytes?.[0] === 0x1f && bytes[1] === 0x8b;
 }

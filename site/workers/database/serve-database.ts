@@ -1,20 +1,16 @@
 import type { EngineFiles } from "evenly/in-page.ts";
 import type { DatabaseFiles, LoadedFiles } from "../../islands/database/files.ts";
-import type { DatabaseProtocol, OpenCall } from "../../islands/database/messages.ts";
-import type { Stage } from "../../islands/database/stage.ts";
+import type { DatabaseProtocol, OpenCall, Stage } from "../../islands/database/messages.ts";
 import { serve } from "../serve.ts";
 import { loadFiles, readyToStart } from "./load-files.ts";
 
 export type Serving<Opened, Call, Answer> = {
-  /** Starts the database; says how far it is. */
+  /** Starts the database and reports its progress. */
   readonly open: (from: EngineFiles, onStage: (stage: Stage) => void) => Promise<Opened>;
   readonly answer: (opened: Opened, call: Call) => Promise<Answer>;
 };
 
-/**
- * Makes of this thread a database for as long as the page keeps it: loads and opens it when it is told
- * where from, and then answers calls.
- */
+/** Runs a database in this worker. The `open` call loads and starts it, and later calls go to `answer`. */
 export function serveDatabase<Opened, Call extends { readonly tag: string }, Answer>({
   open,
   answer,

@@ -1,0 +1,29 @@
+import { languageOf } from "../../language/language.ts";
+
+export const pageLanguage = languageOf(document.documentElement.lang);
+
+/**
+ * Defines a custom element that shows itself and calls `mount` when it enters the page. Elements that are
+ * already there mount at once, so declare the constants that `mount` uses before this call.
+ */
+export function defineWidget(name: string, mount: (host: HTMLElement) => void): void {
+  customElements.define(
+    name,
+    class extends HTMLElement {
+      connectedCallback(): void {
+        this.hidden = false;
+        mount(this);
+      }
+    },
+  );
+}
+
+/** Returns an element that the build put into a widget. Throws if it is missing. */
+export function partOf<Part extends HTMLElement = HTMLElement>(
+  host: ParentNode,
+  selector: string,
+): Part {
+  const part = host.querySelector<Part>(selector);
+  if (part === null) throw new Error(`the widget has no ${selector}`);
+  return part;
+}

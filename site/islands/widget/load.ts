@@ -1,0 +1,32 @@
+/** Returns a function that loads on its first call and reuses the result. After a failure it loads again. */
+export function lazy<Loaded>(load: () => Promise<Loaded>): () => Promise<Loaded> {
+  let loading: Promise<Loaded> | undefined;
+  return () => {
+    loading ??= load().catch((problem: unknown) => {
+      loading = undefined;
+      throw problem;
+    });
+    return loading;
+  };
+}
+
+/** Starts loading when the reader points at the widget or focuses it. The first real use reports a failure. */
+export function preload(host: HTMLElement, load: () => Promise<unknown>): void {
+  for (const type of ["pointerenter", "focusin"]) {
+    host.addEventListener(type, () => void load().catch(() => undefined), { once: true });
+  }
+}
+
+export async function fetchText(url: string, options?: RequestInit): Promise<string> {
+  return new TextDecoder().decode(await fetchBytes(url, options));
+}
+
+/** Fetches a file. Rejects with its address and the status if the host answers with an error. */
+export async function fetchBytes(
+  url: string,
+  options?: RequestInit,
+): Promise<Uint8Array<ArrayBuffer>> {
+  const response = await fetch(url, options);
+  if (!response.ok) throw new Error(`${url}: ${response.status}`);
+  return new Uint8Array(await response.arrayBuffer());
+}

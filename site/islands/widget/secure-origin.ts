@@ -1,0 +1,13 @@
+import type { Language } from "../../language/language.ts";
+import { pageLanguage } from "./define.ts";
+
+const reasons: Readonly<Record<Language, string>> = {
+  en: "This page came over plain http. There, browsers let no page copy, compute digests or open a database; over https and on localhost they do.",
+  ja: "このページは暗号化されていない http で届きました。その場合、ブラウザーはコピーも、ダイジェストの計算も、データベースを開くことも許しません。https か localhost でなら使えます。",
+};
+
+/** Explains what browsers block on an insecure page. Returns undefined on a secure one. */
+export function insecureReason(): string | undefined {
+  if (globalThis.isSecureContext) return undefined;
+  return reasons[pageLanguage];
+}

@@ -1,0 +1,13 @@
+const en = {
+  stop: "Stop",
+  noReason: "it gave no reason",
+  tookTooLong: (seconds: number) => `No answer within ${seconds} seconds.`,
+};
+
+const ja: typeof en = {
+  stop: "止める",
+  noReason: "理由は不明です",
+  tookTooLong: (seconds) => `${seconds} 秒以内に答えが出ませんでした。`,
+};
+
+export const taskWords = { en, ja };
