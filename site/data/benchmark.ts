@@ -1,9 +1,5 @@
-import {
-  type Benchmark,
-  type BenchmarkSubject,
-  benchmarkSubjects,
-  decodeBenchmark,
-} from "@receipts/formats/benchmark.ts";
+import { type Benchmark, benchmarkSubjects, decodeBenchmark } from "@receipts/formats/benchmark.ts";
+import { fileLink } from "../language/links.ts";
 import { fault } from "./fault.ts";
 import { repositoryText } from "./repository.ts";
 
@@ -22,18 +18,45 @@ export function shownBenchmark(): Benchmark {
   return decodeBenchmark(benchmarkText());
 }
 
-/** Groups figures and curves by subject. Omits subjects without figures. */
-export function bySubject({ figures, curves }: Benchmark): readonly (Pick<
-  Benchmark,
-  "figures" | "curves"
-> & {
-  readonly subject: BenchmarkSubject;
-})[] {
-  return benchmarkSubjects
+/** The figures that people wait for, in the order of the page's first table. */
+const headlineIds = [
+  "ledger/relay-command",
+  "ledger/apply-command",
+  "ledger/append-transfer-1",
+  "ledger/append-transfer-8",
+  "ledger/append-transfer-16",
+  "interleaving/outbox-five",
+  "interleaving/outbox-six",
+  "interleaving/seven-different",
+  "language/cold-start",
+  "language/checkout-start",
+  "admission/contested",
+  "manifest/all-once",
+  "site/build",
+  "site/live-ledger",
+];
+
+/** Returns the headline figures that the measurement has, and the other figures and the curves by subject. */
+export function pageSections({ figures, curves }: Benchmark) {
+  const headline = headlineIds.flatMap((id) => figures.filter((figure) => figure.id === id));
+  const subjects = benchmarkSubjects
+    .filter((subject) => figures.some((figure) => figure.subject === subject))
     .map((subject) => ({
       subject,
-      figures: figures.filter((figure) => figure.subject === subject),
+      figures: figures.filter((it) => it.subject === subject && !headline.includes(it)),
       curves: curves.filter((curve) => curve.subject === subject),
-    }))
-    .filter((each) => each.figures.length > 0);
+    }));
+  return { headline, subjects };
+}
+
+/** Returns the Promela models that SPIN checks, each with its address and the figures that it is the reference of. */
+export function spinModels() {
+  const models = [
+    { name: "outbox.pml", figures: ["interleaving/outbox-five", "interleaving/outbox-six"] },
+    { name: "counter.pml", figures: ["interleaving/seven-different"] },
+  ];
+  return models.flatMap((model) => {
+    const text = repositoryText(`bench/interleaving/${model.name}`);
+    return text === undefined ? [] : [{ ...model, text, href: fileLink(`bench/${model.name}`) }];
+  });
 }

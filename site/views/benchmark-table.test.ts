@@ -28,8 +28,13 @@ const rows: readonly (readonly [string, BenchmarkFigure, readonly string[], read
   [
     ["met", figure(measured(true), 10), ["≤ 10 ms", "mark good", ">met<"], ["mark bad", "not met"]],
     ["not met", figure(measured(false), 9), ["≤ 9 ms", "mark bad", ">not met<"], ["mark good"]],
-    ["without a target", figure(measured(null)), ["10 ms", "9× to 12×"], ['class="mark', "≤"]],
-    ["measured once", figure(measured(null, 1)), ["10×"], ["9× to 12×"]],
+    [
+      "without a target",
+      figure(measured(null)),
+      ["10 ms", "9× to 12×", "5 rounds"],
+      ['class="mark', "≤"],
+    ],
+    ["measured once", figure(measured(null, 1)), ["10×", "measured once"], ["9× to 12×"]],
     [
       "not measured",
       figure(absent, 9),
@@ -50,4 +55,13 @@ test.each(rows)("a figure %s", (_, shown, has, hasNot) => {
 test("every target is counted once", () => {
   const figures = rows.map(([, shown]) => shown);
   expect(targetTally(figures)).toEqual({ met: 1, missed: 1, absent: 1 });
+});
+
+test("a figure links its own model and no other", () => {
+  const models = [
+    { name: "a.pml", href: "/a.pml", figures: ["ledger/relay"] },
+    { name: "b.pml", href: "/b.pml", figures: ["ledger/other"] },
+  ];
+  const html = htmlOf(benchmarkTable("A table", [figure(absent)], { ...reader, models }));
+  expect(html.match(/<a .*?<\/a>/g)).toEqual(['<a href="/a.pml">a.pml</a>']);
 });

@@ -1,8 +1,4 @@
-import type {
-  BenchmarkFigure,
-  BenchmarkMeasured,
-  BenchmarkSpread,
-} from "@receipts/formats/benchmark.ts";
+import type { BenchmarkFigure, BenchmarkMeasured } from "@receipts/formats/benchmark.ts";
 import { amountIn, ratioText, targetText } from "@receipts/formats/benchmark-texts.ts";
 import { type BenchmarkWords, unitName } from "../language/benchmark-words.ts";
 import type { Language } from "../language/language.ts";
@@ -10,7 +6,14 @@ import { element, type Markup, type MarkupElement, mark } from "../markup/markup
 import { codeInText } from "./code-in-text.ts";
 import { scrollable } from "./table.ts";
 
-type Reader = { readonly language: Language; readonly words: BenchmarkWords };
+/** A file that the reference of some figures ran on. */
+type Model = { readonly name: string; readonly href: string; readonly figures: readonly string[] };
+
+type Reader = {
+  readonly language: Language;
+  readonly words: BenchmarkWords;
+  readonly models?: readonly Model[];
+};
 
 /** Renders a row for each figure, with its measurement, reference and target. */
 export function benchmarkTable(
@@ -41,16 +44,18 @@ function figureAnchor(id: string): string {
   return id.replaceAll("/", "-");
 }
 
-function row(figure: BenchmarkFigure, { language, words }: Reader): Markup {
+function row(figure: BenchmarkFigure, { language, words, models = [] }: Reader): Markup {
   const { id, title, better, reference, target, outcome } = figure;
   const unit = unitName(figure.unit, language);
   const measured = outcome.status === "measured" ? outcome : undefined;
+  const links = models
+    .filter(({ figures }) => figures.includes(id))
+    .map(({ name, href }) => [" · ", element("a", { href }, name)]);
+  const rounds = measured && element("span", { class: "range" }, words.rounds(measured.rounds));
   // On a phone each cell shows its column's name, and only screen readers get the table's head.
   const { columns } = words;
   const cell = (column: string, ...content: readonly Markup[]) =>
     element("td", { role: "cell", class: "number", "data-column": column }, ...content);
-  const amount = (column: string, spread: BenchmarkSpread | undefined) =>
-    cell(column, spread && amountIn(unit, spread.median));
   return element(
     "tr",
     { id: figureAnchor(id), role: "row" },
@@ -58,10 +63,10 @@ function row(figure: BenchmarkFigure, { language, words }: Reader): Markup {
       "th",
       { scope: "row", role: "rowheader" },
       codeInText(title[language]),
-      element("span", { class: "beside" }, words.beside, codeInText(reference[language])),
+      element("span", { class: "beside" }, words.beside, codeInText(reference[language]), links),
     ),
-    amount(columns.measured, measured?.value),
-    amount(columns.reference, measured?.reference),
+    cell(columns.measured, measured && amountIn(unit, measured.value.median), rounds),
+    cell(columns.reference, measured && amountIn(unit, measured.reference.median)),
     cell(columns.ratio, measured && ratioWithRange(measured, words)),
     element(
       "td",
