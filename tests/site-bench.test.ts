@@ -39,6 +39,11 @@ describe.each(["en", "ja"] as const)("the page of measurements in %s", (language
       expect(html).toContain(amountIn(unit, amount));
   });
 
+  test.for(["outbox.pml", "counter.pml"])("links the model %s as SPIN reads it", (name) => {
+    expect(html).toContain(`href="${base}bench/${name}"`);
+    expect(builtBytes(`bench/${name}`)).toEqual(readFileSync(`bench/interleaving/${name}`));
+  });
+
   test("says what it is not, and is found from the page of what is audited and from every footer", () => {
     expect(html).toContain(`${base}${language}/audit/`);
     expect(html).toMatch(/the audit does not cover it|監査の対象ではありません/);

@@ -33,6 +33,8 @@ const headlineIds = [
   "admission/contested",
   "manifest/all-once",
   "site/build",
+  "site/build-text",
+  "site/build-again",
   "site/live-ledger",
 ];
 

@@ -13,8 +13,8 @@ defineWidget("admission-workbench", (host) => {
     waiting.abort();
     mountWorkbench(host);
   });
-  const sight = new IntersectionObserver(([seen]) => {
-    if (seen?.isIntersecting === true) void load();
+  const sight = new IntersectionObserver((changes) => {
+    if (changes.some(({ isIntersecting }) => isIntersecting)) void load();
   });
   sight.observe(host);
   preload(host, load);
