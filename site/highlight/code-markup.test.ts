@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { htmlOf } from "../markup/html.ts";
-import { flatten, type Markup } from "../markup/markup.ts";
+import type { Markup, MarkupElement } from "../markup/markup.ts";
 import { bosatsuTokens } from "./bosatsu-tokens.ts";
 import { codeMarkup } from "./code-markup.ts";
 import { jsonTokens } from "./json-tokens.ts";
@@ -26,3 +26,8 @@ test.each([
 ])("with the anchor %j it has %j", (anchor, html) => {
   expect(htmlOf(codeMarkup('{"<":\r\n1}', jsonTokens, anchor))).toContain(html);
 });
+
+function flatten(markup: Markup): readonly (string | MarkupElement)[] {
+  if (markup === undefined) return [];
+  return typeof markup === "string" || "tag" in markup ? [markup] : markup.flatMap(flatten);
+}

@@ -52,9 +52,7 @@ const en = {
   ],
 };
 
-export type AccessibilityWords = typeof en;
-
-const ja: AccessibilityWords = {
+const ja: typeof en = {
   title: "アクセシビリティ",
   description: "キーボード、読み上げ、JavaScriptなしでの利用への対応と、検証の方法。",
   lede: "このサイトは、読み上げでも、キーボードでも、どの文字サイズでも、JavaScriptなしでも読めます。",

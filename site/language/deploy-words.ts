@@ -22,9 +22,7 @@ const en = {
   log: "log",
 };
 
-export type DeployWords = typeof en;
-
-const ja: DeployWords = {
+const ja: typeof en = {
   title: "前回の公開から変わったこと",
   notBuilt: "このページはビルドを経ずに表示されているため、比べる相手がありません。",
   first: "このビルドが知る限り、前回の公開はありません。比べる相手もありません。",

@@ -51,9 +51,7 @@ const en = {
   readers: {} as Readonly<Record<string, string>>,
 };
 
-export type HardUseWords = typeof en;
-
-const ja: HardUseWords = {
+const ja: typeof en = {
   title: "過酷な条件での試験",
   lede: "テキストを壊し、サーバーを強制終了し、プログラムにバグを埋め込みます。各テーブルは、試した回数と失敗した回数です。",
   notAudited:

@@ -10,9 +10,7 @@ const en = {
     `What the package ${name} exports: types, functions and what they do.`,
 };
 
-export type LibraryWords = typeof en;
-
-const ja: LibraryWords = {
+const ja: typeof en = {
   title: "Bosatsu の標準ライブラリー",
   description: "各パッケージが公開する型と関数、およびその説明です。",
   lede: "Bosatsu のプログラムは、次のパッケージをインポートできます。説明はパッケージのソースにあるコメントで、横のコマンドが読み取りました。コメントは英語です。",

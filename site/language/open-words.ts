@@ -17,9 +17,7 @@ const en = {
     `The database could not be opened: ${message}. Load the page again; if that does not help, this browser may be too old for it, or may not be allowed to run WebAssembly.`,
 };
 
-export type OpenWords = typeof en;
-
-const ja: OpenWords = {
+const ja: typeof en = {
   open: (size) => `このタブで PostgreSQL を開く（${size}）`,
   weighs: (size) =>
     `開くと ${size} を読み込みます。携帯回線なら、Wi-Fi につないでからのほうがよいかもしれません。`,

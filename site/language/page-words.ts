@@ -118,9 +118,7 @@ const en = {
   },
 };
 
-export type PageWords = typeof en;
-
-const ja: PageWords = {
+const ja: typeof en = {
   home: {
     description:
       "残り1枚のチケットを2人が買うと、ほとんどの実行順序で二重に売れます。このサイトの数字はプログラムの実行結果で、読者も再実行できます。",

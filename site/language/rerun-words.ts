@@ -52,9 +52,7 @@ const en = {
   insecure: (why: string) => `${why} So nothing is claimed.`,
 };
 
-export type RerunWords = typeof en;
-
-const ja: RerunWords = {
+const ja: typeof en = {
   run: "ここで実行する",
   again: "もう一度実行する",
   running: "同じプログラムをこのブラウザーで実行しています…",

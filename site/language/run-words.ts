@@ -73,9 +73,7 @@ const en = {
   },
 };
 
-export type RunWords = typeof en;
-
-const ja: RunWords = {
+const ja: typeof en = {
   verdicts: {
     good: "一致",
     bad: "不一致",

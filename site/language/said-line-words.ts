@@ -7,9 +7,7 @@ const en = {
   close: "Close",
 };
 
-export type SaidLineWords = typeof en;
-
-const ja: SaidLineWords = {
+const ja: typeof en = {
   title: "この数字が書かれている行",
   printed: "実行時の出力：",
   wrote: (file) => `${file} への書き込み：`,

@@ -10,9 +10,7 @@ const en = {
   notCopied: "The browser would not copy it.",
 };
 
-export type SourceWords = typeof en;
-
-const ja: SourceWords = {
+const ja: typeof en = {
   description: (path) => `${path} の全行と、そのダイジェスト、これを読む実行。`,
   readBy: "これを読む実行",
   notRead:

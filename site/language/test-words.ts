@@ -9,9 +9,7 @@ const en = {
   list: (names: readonly string[]) => names.join(", "),
 };
 
-export type TestWords = typeof en;
-
-const ja: TestWords = {
+const ja: typeof en = {
   table: "テストのパッケージ。何を試し、成り立つ主張と成り立たない主張がいくつあるか",
   package: "パッケージ",
   about: "試すこと",

@@ -100,8 +100,6 @@ const en = {
   save: "Save the result",
 };
 
-export type WorkbenchWords = typeof en;
-
 const departuresJa: Readonly<Record<Departure, string>> = {
   batch: "バッチ",
   spec: "仕様",
@@ -112,7 +110,7 @@ const departuresJa: Readonly<Record<Departure, string>> = {
   "search bound": "探索の上限",
 };
 
-const ja: WorkbenchWords = {
+const ja: typeof en = {
   ...editingWords.ja,
   settings: "設定",
   batch: "バッチ",
