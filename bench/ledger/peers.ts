@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import path from "node:path";
-import pg from "pg";
+import { barePool } from "../../ledger/testing/bare-pool.ts";
 import { below } from "./drafts.ts";
 
 /** The SQL files of pgledger (github.com/pgr0ss/pgledger), in the order in which it loads them. */
@@ -22,9 +22,7 @@ export type Pgledger = {
 /** Installs pgledger from a checkout into a database, and opens it through the bare driver. */
 export async function openPgledger(checkout: string, url: string): Promise<Pgledger> {
   const scripts = files.map((file) => readFileSync(path.join(checkout, file), "utf8"));
-  const pool = new pg.Pool({ connectionString: url, max: 20, idleTimeoutMillis: 0 });
-  // The server may stop before an idle connection has closed.
-  pool.on("error", () => undefined);
+  const pool = barePool(url);
   for (const script of scripts) await pool.query(script);
   const { rows } = await pool.query<{ id: string }>(
     `select id from generate_series(1, ${accountCount}) as n, pgledger_create_account('account ' || n, 'EUR')`,
