@@ -64,6 +64,8 @@ export default defineConfig({
     // Optimised WebAssembly takes longer to compile than a test runs.
     execArgv: [
       "--liftoff-only",
+      "--no-wasm-inlining",
+      "--wasm-lazy-validation",
       "--min-semi-space-size=32",
       "--import=./tests/with-empty-cluster.ts",
     ],
