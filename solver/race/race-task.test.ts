@@ -1,6 +1,14 @@
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
-import { copyFileSync, existsSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
+import {
+  chmodSync,
+  copyFileSync,
+  existsSync,
+  mkdtempSync,
+  readdirSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -40,6 +48,8 @@ test.concurrent.for(["SIGTERM", "SIGKILL"] as const)(
   "%s leaves no server behind",
   async (signal, { expect }) => {
     const temporary = mkdtempSync(join(tmpdir(), "race-"));
+    // Under root the server runs as another user, who needs the rights that /tmp gives.
+    chmodSync(temporary, 0o1777);
     // One waits for a lock, and is held, while the other one sleeps.
     writeFileSync(
       join(folder, `${signal}.sql`),
@@ -57,12 +67,13 @@ test.concurrent.for(["SIGTERM", "SIGKILL"] as const)(
     });
     const ended = once(child, "exit");
     const isThere = () => readdirSync(temporary).length > 0;
-    await expect.poll(isThere, { timeout: 60_000 }).toBe(true);
+    await expect.poll(isThere).toBe(true);
     await new Promise((resolve) => setTimeout(resolve, 3000));
+    expect(child.exitCode, "the race still runs").toBeNull();
     child.kill(signal);
     await ended;
     // A server kills those of its processes that are held after some seconds.
-    await expect.poll(isThere, { timeout: 60_000 }).toBe(false);
+    await expect.poll(isThere).toBe(false);
     rmSync(temporary, { recursive: true });
   },
 );
