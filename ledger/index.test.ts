@@ -39,7 +39,7 @@ test("the example of PACKAGE.md has no type that is wrong, and prints what is sa
   const run = (...args: readonly string[]) =>
     spawnSync(process.execPath, args, { encoding: "utf8" });
   const flags =
-    "--ignoreConfig --noEmit --strict --module nodenext --target es2024 --types node --skipLibCheck --allowImportingTsExtensions --resolveJsonModule";
+    "--ignoreConfig --checkers 1 --noEmit --strict --module nodenext --target es2024 --types node --skipLibCheck --allowImportingTsExtensions --resolveJsonModule";
   const checked = run("node_modules/typescript-native/bin/tsc", ...flags.split(" "), example);
   expect(checked.stdout).toBe("");
   const { stdout, stderr } = run("--liftoff-only", example);

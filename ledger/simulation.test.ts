@@ -30,8 +30,6 @@ test.runIf(server !== undefined)(
     expect(fault.struck?.()).toBeGreaterThan(SEEDS);
     await engine.close();
   },
-  // A minute on a machine of its own.
-  300_000,
 );
 
 test("in memory a seed makes the same run again, journal by journal", async () => {

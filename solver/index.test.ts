@@ -25,7 +25,7 @@ test("the example of PACKAGE.md has no type that is wrong, and prints what is sa
     const run = (args: readonly string[], cwd: string) =>
       spawnSync(process.execPath, args, { cwd, encoding: "utf8" });
     const flags =
-      "--ignoreConfig --noEmit --strict --module nodenext --target es2024 --types node --skipLibCheck --allowImportingTsExtensions --resolveJsonModule";
+      "--ignoreConfig --checkers 1 --noEmit --strict --module nodenext --target es2024 --types node --skipLibCheck --allowImportingTsExtensions --resolveJsonModule";
     const compiler = "node_modules/typescript-native/bin/tsc";
     expect(run([compiler, ...flags.split(" "), example], ".").stdout).toBe("");
     const { stdout, stderr } = run([resolve(example)], "content/demos/admission");

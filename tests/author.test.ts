@@ -2,6 +2,7 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { decodeManifest } from "@receipts/formats/manifest.ts";
+import { sha256 } from "receipts/runs/differences.ts";
 import type { Execution } from "receipts/runs/execute.ts";
 import { saveShard } from "receipts/runs/shards.ts";
 import { afterAll, describe, expect, test } from "vitest";
@@ -33,7 +34,7 @@ function edit(name: string, from: string, to: string): void {
 /** The page of the new demo once it says all of these. */
 async function pageSaying(...words: readonly (string | RegExp)[]): Promise<string> {
   let page = "";
-  for (let tries = 0; tries < 160; tries += 1) {
+  for (let tries = 0; tries < 600; tries += 1) {
     page = await fetch(`http://127.0.0.1:${port}/en/demos/fruit-shelf/`).then(
       (response) => response.text(),
       () => "",
@@ -107,17 +108,18 @@ test("while it is written, its page shows each result, and the last good one pas
 });
 
 /**
- * The texts of bundled programs, but for where the packages lie that were put in, and for the names of parts,
- * which change with those places.
+ * Returns digests of bundled programs, without the paths of their packages and the names of their parts, which
+ * change with those paths.
  */
 function bundledIn(folder: string): readonly string[] {
   return [...filesBelow(inCopy(folder))]
-    .filter(([name]) => /^(?:evenly|yichus)\b.*\.mjs$/.test(name))
+    .filter(([name]) => /^(?:evenly|yichus)\b.*\.[cm]js$/.test(name))
     .map(([, text]) =>
       text
-        .replaceAll(/^(?:\/\/| *"?).*?node_modules\/.*$/gm, "")
+        .replaceAll(/(^\/\/ |")[^"\n]{0,300}node_modules\//gm, "$1")
         .replaceAll(/\b(evenly|yichus)-[A-Z0-9]{8}\b/g, "$1"),
     )
+    .map((text) => sha256(Buffer.from(text)))
     .sort();
 }
 

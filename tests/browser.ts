@@ -13,7 +13,9 @@ const places = [
 const milliseconds = 120_000;
 
 /** For tests: code of WebAssembly that runs quicker takes longer to compile than a test runs. */
-export const forShortVisits = ["--js-flags=--liftoff-only --no-wasm-inlining --wasm-lazy-validation"];
+export const forShortVisits = [
+  "--js-flags=--liftoff-only --no-wasm-inlining --wasm-lazy-validation",
+];
 
 /**
  * Starts the Chromium of this machine, with a profile of its own that is thrown away. `more` are further

@@ -20,8 +20,8 @@ const askings: readonly (readonly [string, RegExp, string, readonly string[]])[]
     "random numbers",
     /\bMath\.random\b|\brandom(?:Bytes|Int|UUID)\(|\bgetRandomValues\(/,
     "crypto.getRandomValues(bytes)",
-    // Stamps of what a person appends, which no run of the manifest does.
-    ["ledger/journal/random-bits.ts"],
+    // Names of unfinished cache files, and stamps of what a person appends, which no run of the manifest does.
+    ["disk/cache.ts", "ledger/journal/random-bits.ts"],
   ],
   [
     "the clock",

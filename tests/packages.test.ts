@@ -72,7 +72,14 @@ describe.each(programs)("%s, installed from its package into an empty folder", (
     const file = `${program}-example.mts`;
     writeFileSync(path.join(folder, file), example ?? "");
     const compiler = path.resolve("node_modules/typescript-native/bin/tsc");
-    const types = ["--types", "node", "--typeRoots", path.resolve("node_modules/@types")];
+    const types = [
+      "--checkers",
+      "1",
+      "--types",
+      "node",
+      "--typeRoots",
+      path.resolve("node_modules/@types"),
+    ];
     const language = ["--strict", "--target", "es2022", "--module", "nodenext"];
     const run = (...args: readonly string[]) => {
       // Where the files lie that an example reads.

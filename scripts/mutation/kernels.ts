@@ -44,7 +44,7 @@ export const kernels: readonly Kernel[] = [
   {
     name: "money",
     files: ["ledger/money/{amount,apportion,convert,split}.ts"],
-    tests: ["ledger/money/{money,split,published,apportion.law}.test.ts"],
+    tests: ["ledger/money/{money,split,published,apportion.law,turns.law}.test.ts"],
   },
   {
     name: "postings",

@@ -59,7 +59,7 @@ async function makePackage(program: Program): Promise<Buffer> {
   const target = inRoot("build", "packages", program);
   await rm(target, { recursive: true, force: true });
   await mkdir(target, { recursive: true });
-  const inputs = await bundleProgram(program, path.join(target, "bin"), { sourcemap: true });
+  const inputs = await bundleProgram(program, path.join(target, "bin"), { asPackage: true });
   const manifest = await manifestOf(program);
   const written = {
     name: program,

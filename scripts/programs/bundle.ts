@@ -110,24 +110,23 @@ export async function bundlePrograms(
 }
 
 /**
- * Bundles one program into `folder` as `<program>.mjs`, beside the modules that other programs import and
- * what all of these load on demand. Returns the files that went into it, as paths from the top of the
- * repository.
+ * Bundles one program into `folder` as `<program>.mjs`, beside what it loads on demand. `asPackage` adds
+ * source maps and the modules that other programs import. Returns the files that went into it, as paths from the
+ * top of the repository.
  */
 export async function bundleProgram(
   program: Program,
   folder: string,
-  { sourcemap = false }: { readonly sourcemap?: boolean } = {},
+  { asPackage = false }: { readonly asPackage?: boolean } = {},
 ): Promise<readonly string[]> {
   await mkdir(folder, { recursive: true });
   const made = program === "evenly" ? writeEmptyCluster(folder) : undefined;
-  // Runs only start commands, so their folder needs no libraries.
-  const libraries = folder === bundles ? {} : librariesOf(program);
-  const script = program === "yichus" ? await bundleScript(folder, sourcemap) : undefined;
+  const libraries = asPackage ? librariesOf(program) : {};
+  const script = program === "yichus" ? await bundleScript(folder, asPackage) : undefined;
   const { metafile } = await build({
     ...shared,
     entryPoints: { [program]: entryPoints[program], ...libraries },
-    sourcemap,
+    sourcemap: asPackage,
     outdir: folder,
     outExtension: { ".js": ".mjs" },
     chunkNames: `${program}-[hash]`,

@@ -1,21 +1,13 @@
 import { readdirSync, readFileSync } from "node:fs";
-import { createRequire } from "node:module";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
+import { compile } from "./compile.ts";
+import { libraryExternals } from "./evaluate/externals.ts";
+import { testPackage } from "./evaluate/package-tests.ts";
+import { failuresIn } from "./evaluate/test-lines.ts";
 
 // The language's own tests, which are also a demo: here each package alone, on JavaScript's stack and
 // on the machine's.
-
-// Node loads the interpreter itself: the test runner turns each use of an import into a getter call,
-// which slows these long computations down.
-const load = createRequire(import.meta.url);
-const { compile }: typeof import("./compile.ts") = load("./compile.ts");
-const { libraryExternals }: typeof import("./evaluate/externals.ts") =
-  load("./evaluate/externals.ts");
-const { testPackage }: typeof import("./evaluate/package-tests.ts") = load(
-  "./evaluate/package-tests.ts",
-);
-const { failuresIn }: typeof import("./evaluate/test-lines.ts") = load("./evaluate/test-lines.ts");
 
 const folder = join(import.meta.dirname, "../../content/demos/language");
 const files = readdirSync(folder)
