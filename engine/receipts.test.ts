@@ -141,6 +141,17 @@ describe("only what changed is executed", () => {
     expect(result()).not.toBe(third);
   });
 
+  test("a run that failed is tried again", () => {
+    write("job.py", "import time; print(time.time_ns())\n");
+    receipts("init");
+    receipts("add", "now/clock", "--", "python3", "job.py");
+    write("job.py", `${read("job.py")}exit(3)\n`);
+    expect(receipts("rerun").said).toContain("1 fail");
+    const first = result();
+    receipts("rerun");
+    expect(result()).not.toBe(first);
+  });
+
   test("a result that depends on a clock cannot be accepted", () => {
     receipts("init");
     receipts("add", "now/clock", ...clock);

@@ -84,8 +84,9 @@ export async function rerunAll({
   const context = { programs, requirements, text, twice, elsewhere };
   const results = await inParallel(longestFirst(selected), async (run) => {
     const recalled = reuse ? await memory.recall(run) : undefined;
-    if (recalled !== undefined) {
-      const held = await heldToAccepted(await judge(run, recalled, text));
+    const held = recalled && (await heldToAccepted(await judge(run, recalled, text)));
+    // The machine may have caused a failure, by a time-out or a full disk, so the run is tried again.
+    if (recalled !== undefined && held !== undefined && held.verdict !== "fail") {
       const again = { ...held, isReused: true };
       executions.set(run.id, recalled);
       onJudged(again);
