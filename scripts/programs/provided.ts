@@ -13,8 +13,10 @@ import { prepareBytecode } from "./prepare-bytecode.ts";
 export const provided: Provided = {
   async programs(names) {
     const made = [...names].filter(isProgram).map(async (name) => {
+      // First, since a run may read only folders that exist.
+      const identity = await bundled(name);
       const program = asProgram(path.join(bundles, `${name}.mjs`));
-      return [name, { program, identity: await bundled(name) }] as const;
+      return [name, { program, identity }] as const;
     });
     return new Map(await Promise.all(made));
   },
