@@ -8,7 +8,7 @@ import { textOf } from "../store/row.ts";
 import type { Ledgers } from "../testing/fresh-ledger.ts";
 import { ANN, BEA, CAL, GROUP, id, testStamps } from "../testing/story.ts";
 import { append } from "./append.ts";
-import { appendAll } from "./append-all.ts";
+import { appendAll, appendStamped } from "./append-all.ts";
 import type { JournalDraft } from "./draft.ts";
 import { stampsFrom } from "./stamps.ts";
 import { seededBits, uuidv7Maker } from "./uuidv7.ts";
@@ -104,6 +104,25 @@ export function appendAllConformance({ fresh }: Ledgers): void {
         }),
         { numRuns: 15, seed: 1 },
       );
+    });
+
+    test("stamped journals are appended all together, or refused all together", async () => {
+      const ledger = await fresh();
+      const { newId, now } = testStamps("stamped");
+      const put = (...list: readonly JournalDraft[]) => {
+        const stamped = list.map((each) => ({ draft: each, journal: newId(), now: now() }));
+        return attempt(ledger, "append", (session) => appendStamped(session, stamped));
+      };
+      for (const keys of [[], ["1"], ["2", "3"]]) {
+        const appended = await put(...keys.map((key) => draft(key, 5n)));
+        expect(appended).toEqual({ ok: true, value: undefined });
+      }
+      const before = await rowsOf(ledger, [GROUP]);
+      const taken = { ok: false, problem: { key: "settlement:3" } };
+      expect(await put(draft("3", 6n))).toMatchObject(taken);
+      expect(await put(draft("4", 1n), draft("3", 6n))).toMatchObject(taken);
+      expect(await put(draft("4", 1n), draft("5", MAX))).toMatchObject({ ok: false });
+      expect(await rowsOf(ledger, [GROUP])).toEqual(before);
     });
 
     test("none at all", async () => {

@@ -5,6 +5,7 @@ import {
   BEA,
   CAL,
   exchange,
+  exchangeReversal,
   expense,
   id,
   memberAmount,
@@ -234,3 +235,8 @@ function exactly(...amounts: readonly (readonly [string, bigint])[]): {
 } {
   return { mode: "exact", amounts: amounts.map(([member, minor]) => memberAmount(member, minor)) };
 }
+
+test("an exchange is a fact, and its reversal is none", () => {
+  const made = exchange(id("71"), { event: id("e1"), minor: 2000n, currency: "JPY", into: "INR" });
+  expect([made, exchangeReversal(id("e2"), id("71"))].map(isFact)).toEqual([true, false]);
+});

@@ -1,7 +1,4 @@
-/**
- * Returns an idempotency key. Keys consist only of ids and versions, so a retry from any process gets the same
- * one.
- */
+// Idempotency keys. They consist only of ids and versions, so a retry from any process gets the same one.
 
 export function expenseKey(expense: string, version: number): string {
   return `expense:${expense}:v${version}`;

@@ -127,3 +127,15 @@ test("law: parts add up, none is a unit away from its quota, and no order or sig
     }),
   );
 });
+
+// Stored events are split again, so an id has to pick the same member in every release.
+test.for([
+  [[3n, 1n, 6n], "0-0", "a"],
+  [[3n, 1n, 6n], "0-1", "b"],
+  [[3n, 1n, 6n], "0-2", "c"],
+  [[618_033_999n, 1n, 381_966_000n], "0-1", "b"],
+] as const)("by weights %s the id %s gives a single unit to %s", ([weights, turn, member]) => {
+  const named = weights.map((weight, at) => ({ member: "abc"[at] ?? "", weight }));
+  const parts = apportionInTurns(1n, named.toReversed(), turn);
+  expect(parts.filter(({ amount }) => amount > 0n)).toEqual([{ member, amount: 1n }]);
+});
