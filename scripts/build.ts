@@ -50,7 +50,7 @@ twice, a run that no page shows fails the build, with the page and what is wrong
                      plain ones; one that does not is executed in both, to tell why
   --previous PLACE   address or folder of the deploy before this one: its history goes on,
                      diff.json says what changed since, and the scripts and styles of its pages
-                     are kept for who still has one open (30 days, 40 MB)
+                     are kept for readers who still have one open (30 days, 40 MB)
   --joined FOLDER    take what shards left with npm run rerun -- --shard I/N --save, in place of
                      executing: each row has to be there once, and is compared anew
   --builder FILE     what another machine says of each run; repeatable, published in builders.json

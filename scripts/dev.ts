@@ -16,8 +16,7 @@ Serves the pages while you write. When a file changes that a run is given, the r
 and the pages show its result, with the verdict \`edited\` until you accept it. A run that does not end
 as it should is told here and on the page, which keeps its last good result.
 
-What the runs execute is bundled anew each time, so a change in solver/ or ledger/ counts from the next
-change of a source on.`;
+A change in solver/ or ledger/ takes effect when a run is next executed.`;
 
 const { values } = parseArgs({
   options: {

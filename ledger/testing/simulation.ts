@@ -3,7 +3,7 @@ import { toMinor } from "@receipts/formats/minor.ts";
 import type { RandomBits } from "../journal/uuidv7.ts";
 import { uuidv7Maker } from "../journal/uuidv7.ts";
 
-/** A made-up group and what happens to it. Its events are in an order that the application takes. */
+/** A made-up group and what happens to it. Its events are in an order that the application accepts. */
 export type History = { readonly events: Events; readonly facts: readonly Event[] };
 
 const CURRENCIES = ["EUR", "JPY", "KWD"] as const;

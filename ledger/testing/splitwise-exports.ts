@@ -1,7 +1,7 @@
 const dinner = "2026-10-01 Dinner: Ann 20.00 EUR for Ann 10.00 EUR, Bea 10.00 EUR";
 export const paid = "2026-10-03 Bea paid Ann 4.00 EUR";
 
-/** Exports in the forms that people have: what each is, its text, and what it says. */
+/** Exports in the forms that people have: a title, the text, and the expected reading. */
 export const splitwiseExports: readonly (readonly [string, string, readonly string[]])[] = [
   [
     "English, with what each person is owed below",

@@ -56,7 +56,7 @@ export async function rerunProgram(): Promise<Uint8Array> {
 
 function readme(run: Run, version: string): string {
   const [program] = run.command;
-  const [ours, theirs] = [archiveFile(run), programFile(program, version)].map(
+  const [runFile, packageFile] = [archiveFile(run), programFile(program, version)].map(
     (file) => file.split("/").at(-1) ?? file,
   );
   const server = run.requires.includes("postgres")
@@ -69,10 +69,10 @@ gave. It was made by
 
     ${run.command.join(" ")}
 
-To run it again on any machine with Node 20 or newer and npm, put this archive and \`${theirs}\`, which
+To run it again on any machine with Node 20 or newer and npm, put this archive and \`${packageFile}\`, which
 lies in \`programs/\` on the same site, into one folder, and type there:
 
-    npx --yes --package=./${theirs} --package=./${ours} rerun
+    npx --yes --package=./${packageFile} --package=./${runFile} rerun
 
 ${server}It says of each file whether the bytes are the same, and ends with "same bytes" when all are. Where
 \`${program}\` is installed already, \`node rerun.mjs\` in this folder does the same.

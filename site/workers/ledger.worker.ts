@@ -4,7 +4,7 @@ import { runLedgerCommand } from "./ledger-commands.ts";
 import type { CommandProtocol } from "./messages.ts";
 import { serve } from "./serve.ts";
 
-// The ledger that the command line runs, on PostgreSQL in a thread of the reader's browser.
+// Runs commands of `evenly` in a browser's worker, on PGlite.
 
 serve<CommandProtocol>((request, onStage) => {
   const load = async () => {

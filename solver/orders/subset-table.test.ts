@@ -6,9 +6,9 @@ import {
   firstOrder,
   largestSubset,
   reachable,
+  searchedOperationsMax,
   smallestSubset,
   tabulate,
-  thingsMax,
 } from "./subset-table.ts";
 
 const all = (things: number): Uint8Array => new Uint8Array(2 ** things).fill(1);
@@ -40,7 +40,7 @@ test("of equally large or small subsets the first in the list of their things is
 
 describe("past the limit a table is refused, not cut short", () => {
   const nothing = { add: () => {}, remove: () => {}, allowed: () => true };
-  const tooMany = thingsMax + 1;
+  const tooMany = searchedOperationsMax + 1;
   test.for<readonly [string, () => unknown]>([
     ["by balances", () => tabulate(tooMany, nothing)],
     ["by orders", () => reachable(tooMany, all(1))],
@@ -50,7 +50,7 @@ describe("past the limit a table is refused, not cut short", () => {
   });
 
   test("and at the limit it is not", () => {
-    expect(reachable(thingsMax, all(0))).toHaveLength(2 ** thingsMax);
+    expect(reachable(searchedOperationsMax, all(0))).toHaveLength(2 ** searchedOperationsMax);
   });
 });
 

@@ -6,7 +6,7 @@
 export type SubsetTable = Uint8Array;
 
 /** The largest n of a table, which then takes a megabyte. */
-export const thingsMax = 20;
+export const searchedOperationsMax = 20;
 
 /** Maintains the state of the current subset while `tabulate` adds and removes things. */
 export type Tracker = {
@@ -170,6 +170,6 @@ export function countThings(subset: number): number {
 }
 
 function refuseTooMany(things: number): void {
-  if (things > thingsMax)
-    throw new RangeError(`a table over ${things} things; at most ${thingsMax}`);
+  if (things > searchedOperationsMax)
+    throw new RangeError(`a table over ${things} things; at most ${searchedOperationsMax}`);
 }

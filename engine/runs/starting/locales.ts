@@ -8,8 +8,8 @@ const others = ["ja_JP.UTF-8", "de_DE.UTF-8", "tr_TR.UTF-8", "fr_FR.UTF-8"];
 let installed: readonly string[] | undefined;
 
 /**
- * Returns the locale of a first or a second execution for programs that read the system's: one that is not
- * installed makes shells and Perl warn, and a warning is a result.
+ * Returns an installed locale for a run: a plain one, or a foreign one in strange surroundings. A locale that is
+ * not installed makes shells and Perl warn on standard error, which would change the result.
  */
 export function systemLocale(isStrange: boolean): string {
   installed ??= readInstalled();

@@ -6,7 +6,7 @@
 /** Longer links may not survive being shared. */
 export const fragmentMax = 8000;
 
-/** The longest edited text, in UTF-16 code units. */
+/** The longest edited file that a share link may carry, in UTF-16 code units. */
 export const textMax = 100_000;
 
 /** A letter for the widget and a version number, such as `w1:`. */

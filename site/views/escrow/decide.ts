@@ -64,13 +64,13 @@ export function decide(
     const [source, target] = [from, to].map((name) => accounts.find((it) => it.name === name));
     if (source === undefined || target === undefined)
       throw new Error(`no account ${from} or ${to}`);
-    const left = (out.get(from) ?? 0) + amount;
+    const sent = (out.get(from) ?? 0) + amount;
     const arrived = (into.get(to) ?? 0) + amount;
-    const short = source.least - (source.initial - left);
+    const short = source.least - (source.initial - sent);
     if (short > 0) return { ...transfer, breaks: { account: from, side: "low", by: short } };
     const over = target.initial + arrived - (target.most ?? Number.POSITIVE_INFINITY);
     if (over > 0) return { ...transfer, breaks: { account: to, side: "high", by: over } };
-    out.set(from, left);
+    out.set(from, sent);
     into.set(to, arrived);
     return transfer;
   });
@@ -82,8 +82,8 @@ export function decide(
  */
 export function breakingOrder(decided: readonly Decided[], forced: Decided): readonly Transfer[] {
   const { breaks } = forced;
-  const isNear = ({ from, to }: Transfer) =>
+  const pushesSameLimit = ({ from, to }: Transfer) =>
     (breaks?.side === "low" ? from : to) === breaks?.account;
-  const before = decided.filter((it) => it.breaks === undefined && isNear(it));
+  const before = decided.filter((it) => it.breaks === undefined && pushesSameLimit(it));
   return [...before, forced];
 }

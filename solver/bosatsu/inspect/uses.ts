@@ -20,8 +20,8 @@ export function definitionAt(
 }
 
 /**
- * Returns every place in the compiled files where the name that is defined at `place` stands, the
- * definition too, by file and then by place. Where an import gave it another name, `text` is that one.
+ * Returns the definition at `place` and all its uses, sorted by file and position. For a name that an import
+ * renames, `text` is the new name.
  */
 export function usesOf(
   compilation: Compilation,

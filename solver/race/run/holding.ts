@@ -7,27 +7,27 @@ import { RaceProblem } from "../problem.ts";
 const held = new Set<number>();
 
 /** Pauses a server process. */
-export function hold(server: number): void {
-  if (held.has(server)) return;
+export function hold(pid: number): void {
+  if (held.has(pid)) return;
   if (held.size === 0) process.once("exit", resumeAll);
-  signal(server, "SIGSTOP");
-  held.add(server);
+  signal(pid, "SIGSTOP");
+  held.add(pid);
 }
 
-export function resume(server: number): void {
-  if (!held.delete(server)) return;
-  signal(server, "SIGCONT");
+export function resume(pid: number): void {
+  if (!held.delete(pid)) return;
+  signal(pid, "SIGCONT");
   if (held.size === 0) process.off("exit", resumeAll);
 }
 
 /** Resumes all paused processes. Call it before exiting, since a paused process cannot shut down. */
 export function resumeAll(): void {
-  for (const server of held) resume(server);
+  for (const pid of held) resume(pid);
 }
 
-function signal(server: number, name: "SIGSTOP" | "SIGCONT"): void {
+function signal(pid: number, name: "SIGSTOP" | "SIGCONT"): void {
   try {
-    process.kill(server, name);
+    process.kill(pid, name);
   } catch (error) {
     // A process that has exited needs no resuming.
     if (name === "SIGCONT") return;
