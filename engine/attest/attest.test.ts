@@ -3,7 +3,7 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } f
 import os from "node:os";
 import path from "node:path";
 import type { Run } from "@receipts/formats/manifest.ts";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { auditText, folderPlace } from "../audit/audit.mjs";
 import { auditFurther } from "../audit/audit-further.ts";
 import { inRoot } from "../project.ts";
@@ -204,6 +204,9 @@ describe("a signed copy", () => {
   });
 
   test("of a private repository has timestamps in place of a log, and is verified by them", async () => {
+    // Sigstore's parser reads fractions of a second only with three digits, and DER drops trailing zeros.
+    vi.useFakeTimers({ toFake: ["Date"], now: new Date().setMilliseconds(111) });
+    onTestFinished(() => void vi.useRealTimers());
     const own = await mockAuthority("private");
     const text = await own.attest(provenance, signer);
     const roots = [authority, own].flatMap(({ trustedRoot }) => readTrustedRoots(trustedRoot));
