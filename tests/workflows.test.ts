@@ -429,7 +429,9 @@ describe("the texts of the steps, run as they are committed", () => {
       Object.values(readWorkflow(file).workflow.jobs).flatMap((job) =>
         job.steps
           .filter((step) => step.run?.includes("npm run") === true)
-          .flatMap((step) => callsOf(step, root, { ...live, SHARD: "1/2" }).calls),
+          .flatMap(
+            (step) => callsOf(step, root, { ...live, SHARD: "1/2", GITHUB_RUN_NUMBER: "7" }).calls,
+          ),
       ),
     );
     const commands = new Set(calls.filter((call) => call.startsWith("npm run")));

@@ -40,8 +40,8 @@ export const checkoutPart: Part = {
     {
       id: "language/checkout-start",
       title: {
-        en: "`npx yichus --help` in a checkout, processor time with npm's",
-        ja: "チェックアウトでの `npx yichus --help`（npm を含む CPU 時間）",
+        en: "`yichus --help` through npx in a checkout, processor time with npm's",
+        ja: "チェックアウトでの npx 経由の `yichus --help`（npm を含む CPU 時間）",
       },
       ...besideNode,
       target: { of: "ratio", limit: 8 },

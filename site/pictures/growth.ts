@@ -11,7 +11,7 @@ export type GrowthFrame = {
 };
 
 export const wideGrowth: GrowthFrame = { width: 720, field: 250, gutter: 76 };
-export const narrowGrowth: GrowthFrame = { width: 340, field: 220, gutter: 62 };
+export const narrowGrowth: GrowthFrame = { width: 340, field: 220, gutter: 76 };
 
 /** A tick at a round value. */
 type GrowthTick = { readonly at: number; readonly text: string };
