@@ -1,6 +1,6 @@
 import { append } from "../../ledger/journal/append.ts";
 import { appendAll } from "../../ledger/journal/append-all.ts";
-import { autocommit } from "../../ledger/store/autocommit.ts";
+import { attempt } from "../../ledger/store/attempt.ts";
 import type { FigurePlan, Found, Part, Sample } from "../harness/part.ts";
 import { clockTime } from "../harness/timing.ts";
 import { drafted, must, openings, stamps } from "./drafts.ts";
@@ -59,14 +59,22 @@ function titleOf(clients: number): FigurePlan["title"] {
 type Lane = { readonly work: () => Promise<unknown>; readonly each: number };
 
 async function measureAppending({ ledger, url }: BenchServer, rounds: number): Promise<Found> {
-  const session = autocommit(ledger);
-  const single = { work: () => must(append(session, drafted(), stamps)), each: 1 };
+  // Commands and the library append inside a transaction, so BEGIN and COMMIT count.
+  const single = {
+    work: () => must(attempt(ledger, "append", (session) => append(session, drafted(), stamps))),
+    each: 1,
+  };
   const batch = {
-    work: () => must(appendAll(session, Array.from({ length: batchSize }, drafted), stamps)),
+    work: () =>
+      must(
+        attempt(ledger, "append", (session) =>
+          appendAll(session, Array.from({ length: batchSize }, drafted), stamps),
+        ),
+      ),
     each: batchSize,
   };
   // Our balances exist before anything is measured, as pgledger's accounts do.
-  await must(appendAll(session, openings(), stamps));
+  await must(attempt(ledger, "append", (session) => appendAll(session, openings(), stamps)));
   const checkout = process.env["PGLEDGER"];
   const pgledger = checkout ? await openPgledger(checkout, url) : undefined;
   const transfer = pgledger && { work: pgledger.transfer, each: 1 };
