@@ -13,7 +13,7 @@ type Kind = {
   readonly packages: readonly [browser: string, ...more: readonly string[]];
 };
 
-const chromium: Kind = {
+export const chromium: Kind = {
   name: "Chromium",
   variable: "CHROME_PATH",
   // The shell is Chromium without the windows and menus that nobody sees here: pages take half its time.
@@ -27,7 +27,7 @@ const chromium: Kind = {
   packages: ["chromium-headless-shell", "fonts-noto-cjk"],
 };
 
-const firefox: Kind = {
+export const firefox: Kind = {
   name: "Firefox",
   variable: "FIREFOX_PATH",
   programs: ["firefox-esr", "firefox"],
@@ -39,32 +39,24 @@ const firefox: Kind = {
  * it is missing, and says so. Throws when there is none.
  */
 export async function findOrInstallBrowser(): Promise<string> {
-  const found = findOrInstall(chromium);
+  if (findBrowser(chromium) === undefined) {
+    say(`No Chromium found: installing Debian's \`${chromium.packages[0]}\`.`);
+    await installPackages([chromium.packages]);
+  }
+  return requireChromium();
+}
+
+/** Returns the path of Chromium. Throws when there is none. */
+export function requireChromium(): string {
+  const found = findBrowser(chromium);
   if (found === undefined) {
     throw new Error("no Chromium: install one, or name it in CHROME_PATH, and run again");
   }
   return found;
 }
 
-/** Finds (`FIREFOX_PATH`) or installs Firefox. Without one it says that its tests are skipped. */
-export function findOrInstallFirefox(): string | undefined {
-  const found = findOrInstall(firefox);
-  if (found === undefined) say("There is no Firefox: the pages are not tried in it.");
-  return found;
-}
-
-function findOrInstall(kind: Kind): string | undefined {
-  const found = findBrowser(kind);
-  if (found !== undefined) return found;
-  const { name, packages } = kind;
-  say(`No ${name} found: installing Debian's \`${packages[0]}\` (the browser tests need one).`);
-  installPackages(...packages);
-  const installed = findBrowser(kind);
-  if (installed !== undefined) say(`Installed ${installed}.`);
-  return installed;
-}
-
-function findBrowser({ variable, programs }: Kind): string | undefined {
+/** Returns the path of a browser, from its variable or the search path. */
+export function findBrowser({ variable, programs }: Kind): string | undefined {
   const named = process.env[variable];
   const folders = (process.env["PATH"] ?? "").split(path.delimiter);
   const candidates = [

@@ -1,41 +1,44 @@
 import { spawnSync } from "node:child_process";
 import { say } from "receipts/terminal.ts";
+import { chromium, findBrowser, firefox } from "./browser.ts";
 import { endService, installPackages, unpackPackages } from "./debian-packages.ts";
 import { findNginx, unpackedNginx } from "./servers/nginx.ts";
 import { findPgbouncer } from "./servers/pgbouncer.ts";
 
-/** Programs of others that tests try the ledger with: each is the Debian package of its name. */
+/** Programs of others that the tests use, with their Debian packages. */
 const programs = [
+  ...[chromium, firefox].map((browser) => ({
+    ...browser,
+    here: () => findBrowser(browser) !== undefined,
+    tests: "the site in it",
+  })),
   {
     name: "hledger",
+    packages: ["hledger"],
     here: () => spawnSync("hledger", ["--version"]).status === 0,
     tests: "what evenly exports for it",
   },
   {
-    name: "pgbouncer",
+    name: "PgBouncer",
+    packages: ["pgbouncer"],
     here: () => findPgbouncer() !== undefined,
     tests: "a ledger behind it",
   },
 ];
 
-/**
- * Installs these programs and nginx on Debian and Ubuntu, where they are missing.
- * Without one its tests are skipped, and say so.
- */
-export function installTestPrograms(): void {
-  if (findNginx() === undefined) {
-    say("Unpacking nginx into build/debian, to try the site on it.");
-    unpackPackages(unpackedNginx, "nginx", "nginx-common");
-    if (findNginx() === undefined) say("There is no nginx: the site is not tried on it.");
-  }
+/** Installs these programs and nginx on Debian and Ubuntu, where they are missing, and names those it could not. */
+export async function installTestPrograms(): Promise<void> {
   const missing = programs.filter(({ here }) => !here());
-  if (missing.length === 0) return;
-  const packages = missing.map(({ name }) => name);
-  say(`Installing what tests try the ledger with: ${packages.join(", ")}.`);
-  installPackages(...packages);
+  const groups = missing.map(({ packages }) => packages);
+  if (missing.length > 0) say(`Installing what the tests need: ${groups.flat().join(", ")}.`);
+  await installPackages(groups);
   // A test starts one of its own; Debian starts one for the whole machine.
-  if (packages.includes("pgbouncer")) endService("pgbouncer");
+  if (groups.flat().includes("pgbouncer")) await endService("pgbouncer");
   for (const each of missing.filter(({ here }) => !here())) {
     say(`There is no ${each.name}: ${each.tests} is not tested.`);
   }
+  if (findNginx() !== undefined) return;
+  say("Unpacking nginx into build/debian, to try the site on it.");
+  await unpackPackages(unpackedNginx, ["nginx", "nginx-common"]);
+  if (findNginx() === undefined) say("There is no nginx: the site is not tried on it.");
 }

@@ -3,7 +3,7 @@ import { readFile } from "node:fs/promises";
 import { endAfterUs } from "receipts/runs/left-behind.ts";
 import { complain, say } from "receipts/terminal.ts";
 import { z } from "zod";
-import { findOrInstallBrowser, findOrInstallFirefox } from "./browser.ts";
+import { findBrowser, firefox, requireChromium } from "./browser.ts";
 import { inRoot } from "./paths.ts";
 import { installTestPrograms } from "./test-programs.ts";
 
@@ -26,12 +26,7 @@ const reportSchema = z.object({
 process.exitCode = await testEverything(process.argv.slice(2));
 
 async function testEverything(args: readonly string[]): Promise<number> {
-  const browser = await findOrInstallBrowser();
-  const firefox = findOrInstallFirefox();
-  installTestPrograms();
   const env = {
-    CHROME_PATH: browser,
-    FIREFOX_PATH: firefox ?? "",
     RECEIPTS_BASE: base,
     RECEIPTS_DIST: out,
     RECEIPTS_REPOSITORY: "https://git.example/receipts",
@@ -39,13 +34,18 @@ async function testEverything(args: readonly string[]): Promise<number> {
     // Hundreds of processes load the same modules: each is compiled once.
     NODE_COMPILE_CACHE: inRoot("build", "compile-cache"),
   };
-  const built = await run(["scripts/build.ts", "--elsewhere", "--out", out], env);
+  // The build needs none of the programs that the tests install.
+  const [built] = await Promise.all([
+    run(["scripts/build.ts", "--elsewhere", "--out", out], env),
+    installTestPrograms(),
+  ]);
   if (built !== 0) {
     complain("test: the site could not be built, so nothing was tested.");
     return built;
   }
+  const browsers = { CHROME_PATH: requireChromium(), FIREFOX_PATH: findBrowser(firefox) ?? "" };
   const reporters = ["--reporter=default", "--reporter=json", `--outputFile.json=${reportPath}`];
-  const status = await run([vitest, "run", ...reporters, ...args], env);
+  const status = await run([vitest, "run", ...reporters, ...args], { ...env, ...browsers });
   const report = reportSchema.parse(JSON.parse(await readFile(inRoot(reportPath), "utf8")));
   const skipped = report.numPendingTests === 0 ? "" : `, ${report.numPendingTests} skipped`;
   say(`${report.numPassedTests} passed, ${report.numFailedTests} failed${skipped}`);

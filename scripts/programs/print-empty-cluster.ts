@@ -33,7 +33,8 @@ const inputs = [
 process.stdout.write(await cached(inputs, makeCluster), () => process.exit(0));
 
 async function makeCluster(): Promise<Uint8Array> {
-  setFlagsFromString("--liftoff-only");
+  setFlagsFromString("--no-wasm-tier-up");
+  setFlagsFromString("--no-wasm-dynamic-tiering");
   await import("./stand-still.ts");
   const { PGlite } = await import("@electric-sql/pglite");
   // The engine clears its buffers at each start, and what it keeps for each connection: it has one. Files in
