@@ -235,6 +235,6 @@ function wideFrame(size: number): Frame {
 /** Returns a frame of at least `size` slots that begins with the arguments. */
 export function frameOf(size: number, args: readonly Value[]): Frame {
   const frame = newFrame(size);
-  for (const [at, arg] of args.entries()) frame[at] = arg;
+  for (let at = 0; at < args.length; at += 1) frame[at] = args[at];
   return frame;
 }

@@ -135,8 +135,13 @@ function enter(machine: Machine, code: Code): void {
       steps(machine, { tag: "step", code, frame, captured, at: 0 });
       break;
     case "match":
-      push(machine, { tag: "scrutinee", code, frame, captured });
-      goTo(machine, code.scrutinee, frame, captured);
+      if (code.scrutinee.tag === "simple") {
+        const value = code.scrutinee.run(frame, captured);
+        branch(machine, { tag: "guard", code, frame, captured, value, at: 0, found: undefined });
+      } else {
+        push(machine, { tag: "scrutinee", code, frame, captured });
+        goTo(machine, code.scrutinee, frame, captured);
+      }
       break;
   }
 }
@@ -155,7 +160,8 @@ function resume(machine: Machine, task: Task): void {
       fillStep(machine, task);
       break;
     case "scrutinee": {
-      branch(machine, { ...task, tag: "guard", value, at: 0, found: undefined });
+      const { code, frame, captured } = task;
+      branch(machine, { tag: "guard", code, frame, captured, value, at: 0, found: undefined });
       break;
     }
     case "guard":
@@ -213,20 +219,25 @@ function parts(machine: Machine, task: PartsTask): void {
     give(machine, code.combine(done));
   } else if (code.tag === "again") {
     code.lambda.step?.();
-    for (const [at, slot] of code.slots.entries()) frame[slot] = done[at];
+    let at = 0;
+    for (const slot of code.slots) {
+      frame[slot] = done[at];
+      at += 1;
+    }
     goTo(machine, code.lambda.body, frame, captured);
   } else {
-    const [fn, ...args] = done;
+    const fn = done.shift();
     if (fn === undefined) throw new Error("a call has no function");
-    call(machine, asFn(fn), args);
+    call(machine, asFn(fn), done);
   }
 }
 
-/** Evaluates simple operands, and returns the first that is not simple. */
+/** Evaluates operands that are simple or known already, and returns the first that is neither. */
 function fillSimple({ code, frame, captured, done }: PartsTask): Code | undefined {
   for (let part = code.parts[done.length]; part; part = code.parts[done.length]) {
-    if (part.tag !== "simple") return part;
-    done.push(part.run(frame, captured));
+    if (part.tag === "simple") done.push(part.run(frame, captured));
+    else if (part.tag === "global" && part.cell.value !== undefined) done.push(part.cell.value);
+    else return part;
   }
   return undefined;
 }
