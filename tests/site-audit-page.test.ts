@@ -303,6 +303,25 @@ test("without its program it claims nothing", async () => {
   expect(await status().locator(".mark.unknown").count()).toBe(1);
 });
 
+test("one worker repeats all runs, and a run that breaks it costs no other run", async () => {
+  let started = 0;
+  await alter("**/_astro/solver.worker-*.js", (text) => {
+    started += 1;
+    if (started > 1) return text;
+    return `onmessage = ({ data: { id } }) => postMessage({ id, tag: "broken", message: "no memory" })`;
+  });
+  await page.goto(`${server.origin}${base}en/audit/`);
+  await toggle("Pages");
+  await result();
+  const [first, ...others] = repeatable.map(({ id }) => id);
+  expect(await rowsWith("unknown")).toEqual([`${first} good/unknown`]);
+  expect(await rowsWith("good")).toEqual(
+    expect.arrayContaining(others.map((id) => `${id} good/good`)),
+  );
+  expect([others.length, started]).toEqual([2, 2]);
+  await expect.poll(() => page.workers()).toEqual([]);
+});
+
 test("the reader can stop it, and what was not checked is unknown", async () => {
   // A run that never answers holds it where it can be stopped.
   await page.route("**/_astro/*.worker-*.js", (route) =>

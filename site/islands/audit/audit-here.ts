@@ -1,5 +1,6 @@
 import { auditWords } from "../../language/audit-words.ts";
 import { forgeWords } from "../../language/forge-words.ts";
+import { seriesOfRuns } from "../rerun/run-in-worker.ts";
 import { defineWidget, pageLanguage } from "../widget/define.ts";
 import { buttonRow, element, fill, say, statusArea, verdictLine } from "../widget/elements.ts";
 import { messageOf } from "../widget/failure.ts";
@@ -59,6 +60,7 @@ async function check(options: CheckOptions, stopped: AbortSignal, state: AuditSt
   const refused = insecureReason();
   say(status, refused ?? words.starting);
   if (refused !== undefined) return;
+  const { run, end } = seriesOfRuns();
   try {
     const module = await loadAudit(base);
     const results = auditTable(titles);
@@ -67,6 +69,7 @@ async function check(options: CheckOptions, stopped: AbortSignal, state: AuditSt
       base,
       stopped,
       limitMilliseconds,
+      run,
       onRows(rows, groups) {
         fill(found, results.start(rows, groups));
         say(status, words.readingFiles);
@@ -86,6 +89,8 @@ async function check(options: CheckOptions, stopped: AbortSignal, state: AuditSt
     found.append(...reportParts(checked, module));
   } catch (problem) {
     fill(status, verdictLine("unknown", words.marks.unknown, words.noProgram(messageOf(problem))));
+  } finally {
+    end();
   }
 }
 

@@ -1,5 +1,6 @@
 import { rerun } from "../rerun/rerun.ts";
 import { planOf } from "../rerun/rerun-plan.ts";
+import type { runInWorker } from "../rerun/run-in-worker.ts";
 import type { AuditModule, AuditPlace, AuditReport, ManifestRow } from "./audit-module.ts";
 import type { ForgedFile } from "./forged-file.ts";
 import type { OwnEdit } from "./own-edit.ts";
@@ -43,11 +44,14 @@ export type CheckTools = {
   readonly base: string;
   readonly limitMilliseconds: number;
   readonly stopped: AbortSignal;
+  readonly run: typeof runInWorker;
   readonly onRows: (rows: readonly ManifestRow[], groups: readonly FileGroup[]) => void;
   readonly onProgress: (kind: "fileProgress" | "runProgress", done: number, total: number) => void;
   readonly onFiles: (files: ReadonlyMap<string, ServedFiles>) => void;
   readonly onRun: (row: ManifestRow, verdict: RunVerdict) => void;
 };
+
+const meterSteps = 50;
 
 /**
  * Checks every published file against the lists, then repeats every run that a browser can repeat. Reports
@@ -68,7 +72,9 @@ export async function checkAll(options: CheckOptions, tools: CheckTools): Promis
     ...(options.withPages ? {} : { skip: isPageFile }),
     onFile: (name, of) => {
       read.push(name);
-      tools.onProgress("fileProgress", read.length, of);
+      // Drawing the meter for each of a thousand files would slow the reading down.
+      const isShown = read.length % Math.ceil(of / meterSteps) === 0 || read.length === of;
+      if (isShown) tools.onProgress("fileProgress", read.length, of);
     },
   });
   const files = servedFiles(report, [...read, ...alwaysRead(report, read)], ids);
@@ -110,6 +116,7 @@ async function repeat(
   const result = await rerun(plan, {
     limitMilliseconds: tools.limitMilliseconds,
     onStage: () => {},
+    run: tools.run,
     stopped: tools.stopped,
     ...(edited === undefined || edit === undefined
       ? {}

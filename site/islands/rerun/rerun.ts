@@ -32,6 +32,8 @@ export type RerunTools = {
   readonly stopped: AbortSignal;
   /** Texts that a reader put in the place of inputs, by name. */
   readonly instead?: ReadonlyMap<string, string>;
+  /** Runs the command; in a new worker when left out. */
+  readonly run?: typeof runInWorker;
 };
 
 /** Runs the plan in a worker and compares the outputs. Returns failures as "unknown" instead of rejecting. */
@@ -51,7 +53,7 @@ export async function rerun(plan: RerunPlan, tools: RerunTools): Promise<RerunRe
         text: tools.instead?.get(file.name) ?? decode(bytes),
       })),
     };
-    const finished = await runInWorker(plan.worker, request, tools);
+    const finished = await (tools.run ?? runInWorker)(plan.worker, request, tools);
     tools.onStage("comparing");
     return { tag: "report", report: await reportOn(finished, inputs, products) };
   } catch (problem) {
