@@ -850,7 +850,16 @@ function listOf(value) {
  * @param {Uint8Array} bytes
  */
 export function withoutCarriageReturns(bytes) {
-  return new Uint8Array(bytes.filter((byte, at) => byte !== 0x0d || bytes[at + 1] !== 0x0a));
+  const kept = new Uint8Array(bytes.length);
+  let [from, length] = [0, 0];
+  for (let at = bytes.indexOf(0x0d); at !== -1; at = bytes.indexOf(0x0d, at + 1)) {
+    if (bytes[at + 1] !== 0x0a) continue;
+    kept.set(bytes.subarray(from, at), length);
+    length += at - from;
+    from = at + 1;
+  }
+  kept.set(bytes.subarray(from), length);
+  return kept.subarray(0, length + bytes.length - from);
 }
 
 /**
