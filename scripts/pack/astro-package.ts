@@ -1,9 +1,9 @@
 import { globSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import path from "node:path";
-import { generateDtsBundle } from "dts-bundle-generator";
 import { build, type Plugin } from "esbuild";
 import * as z from "zod";
+import { cached, sources } from "../cache.ts";
 import { inRoot } from "../paths.ts";
 import { archiveOf } from "./archive.ts";
 import { thirdPartyNotice } from "./third-party.ts";
@@ -68,7 +68,7 @@ export async function astroPackage(): Promise<{
   );
   const files = new Map<string, Uint8Array>([
     ["package.json", Buffer.from(`${JSON.stringify(packed(manifest), null, 2)}\n`)],
-    ["index.d.ts", Buffer.from(types())],
+    ["index.d.ts", await cached(sources(...typesFrom), types)],
     ["LICENSE", await readFile(inRoot("LICENSE"))],
     ["THIRD-PARTY.txt", Buffer.from(thirdPartyNotice(Object.keys(metafile.inputs)))],
   ]);
@@ -99,15 +99,22 @@ function packed(manifest: z.output<typeof manifestSchema>): object {
   };
 }
 
+const typesFrom = [
+  "package-lock.json",
+  "tsconfig.json",
+  "{astro,engine,formats,scripts/pack}/**/*.{ts,json}",
+];
+
 /** Astro's own types are too many to be written into one file: it imports them. */
-function types(): string {
+async function types(): Promise<Buffer> {
+  const { generateDtsBundle } = await import("dts-bundle-generator");
   const [options = ""] = generateDtsBundle(
     [{ filePath: inRoot("astro", "integration", "options.ts"), output: { noBanner: true } }],
     { preferredConfigPath: inRoot("scripts", "pack", "tsconfig.json") },
   );
-  return `import type { AstroIntegration } from "astro";
+  return Buffer.from(`import type { AstroIntegration } from "astro";
 
 ${options}
 export default function receipts(options?: Options): AstroIntegration;
-`;
+`);
 }

@@ -1,4 +1,4 @@
-import { cp, mkdir, readFile, rm } from "node:fs/promises";
+import { readFile } from "node:fs/promises";
 import path from "node:path";
 import { build } from "esbuild";
 import * as z from "zod";
@@ -28,14 +28,13 @@ export async function enginePackage(): Promise<{
   readonly version: string;
   readonly bytes: Buffer;
 }> {
-  const target = inRoot("build", "packages", "receipts");
-  await rm(target, { recursive: true, force: true });
-  await mkdir(path.join(target, "bin"), { recursive: true });
-  const { metafile } = await build({
+  const { metafile, outputFiles } = await build({
+    // Nothing is written, so that several callers can pack at once.
+    write: false,
     absWorkingDir: root,
     metafile: true,
     entryPoints: { receipts: "engine/receipts.mjs", index: "engine/index.ts" },
-    outdir: path.join(target, "bin"),
+    outdir: "bin",
     outExtension: { ".js": ".mjs" },
     bundle: true,
     splitting: true,
@@ -50,9 +49,6 @@ export async function enginePackage(): Promise<{
     },
     logLevel: "warning",
   });
-  for (const asset of assets) {
-    await cp(inRoot("engine", asset), path.join(target, "bin", path.basename(asset)));
-  }
   const { version, license, description } = manifestSchema.parse(
     JSON.parse(await readFile(inRoot("engine", "package.json"), "utf8")),
   );
@@ -66,13 +62,16 @@ export async function enginePackage(): Promise<{
     bin: { receipts: "bin/receipts.mjs" },
     exports: { ".": "./bin/index.mjs", "./package.json": "./package.json" },
   };
-  const files = new Map<string, Buffer>([
+  const files = new Map<string, Uint8Array>([
     ["package.json", Buffer.from(`${JSON.stringify(written, null, 2)}\n`)],
     ["THIRD-PARTY.txt", Buffer.from(thirdPartyNotice(Object.keys(metafile.inputs).sort()))],
     ["LICENSE", await readFile(inRoot("LICENSE"))],
     ["README.md", await readFile(inRoot("engine", "README.md"))],
-    ...(await filesIn(path.join(target, "bin"), "bin")),
     ...(await filesIn(inRoot("examples", "any-program"), "example")),
   ]);
+  for (const file of outputFiles) files.set(`bin/${path.basename(file.path)}`, file.contents);
+  for (const asset of assets) {
+    files.set(`bin/${path.basename(asset)}`, await readFile(inRoot("engine", asset)));
+  }
   return { version, bytes: await archiveOf(files) };
 }
