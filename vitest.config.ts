@@ -3,6 +3,7 @@ import { availableParallelism } from "node:os";
 import path from "node:path";
 import { defineConfig } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
+import { forShortTests } from "./tests/v8-flags.ts";
 
 /** The files that take longest, the longest first. */
 const longest = [
@@ -63,11 +64,8 @@ const throughVite = ["solver/bosatsu/package-interface.test.ts"];
 export default defineConfig({
   test: {
     environment: "node",
-    // Optimised WebAssembly takes longer to compile than a test runs.
     execArgv: [
-      "--liftoff-only",
-      "--no-wasm-inlining",
-      "--wasm-lazy-validation",
+      ...forShortTests,
       "--min-semi-space-size=32",
       "--import=./tests/with-empty-cluster.ts",
     ],

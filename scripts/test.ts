@@ -33,6 +33,8 @@ async function testEverything(args: readonly string[]): Promise<number> {
     TZ: "UTC",
     // Hundreds of processes load the same modules: each is compiled once.
     NODE_COMPILE_CACHE: inRoot("build", "compile-cache"),
+    // esbuild and the type checker are written in Go, and end before their garbage matters.
+    GOGC: "400",
   };
   // The build needs none of the programs that the tests install.
   const [built] = await Promise.all([

@@ -10,6 +10,7 @@ import {
   readFileSync,
   rmSync,
   symlinkSync,
+  watch,
   writeFileSync,
 } from "node:fs";
 import os from "node:os";
@@ -399,17 +400,11 @@ describe("a disk that takes nothing", () => {
         cwd: folder,
         stdio: "ignore",
       });
-      const ended = once(child, "exit");
-      let running = true;
-      void ended.then(() => {
-        running = false;
-      });
       const before = new Set(readdirSync(folder));
-      while (running) {
-        // The moment something appears beside the result, it is being written.
-        if (readdirSync(folder).some((name) => !before.has(name))) child.kill("SIGKILL");
-        await new Promise((resolve) => setImmediate(resolve));
-      }
+      // The moment something changes in the folder, the result is being written.
+      const watcher = watch(folder, () => child.kill("SIGKILL"));
+      await once(child, "exit");
+      watcher.close();
       const text = readFileSync(path.join(folder, "result.json"), "utf8");
       if (text !== "old") JSON.parse(text);
       for (const name of readdirSync(folder)) {

@@ -1,5 +1,6 @@
 import { existsSync } from "node:fs";
 import { type Browser, chromium } from "playwright-core";
+import { forShortTests } from "./v8-flags.ts";
 
 const places = [
   process.env["CHROME_PATH"],
@@ -12,9 +13,12 @@ const places = [
 /** How long a test waits for what a page should show: a busy machine may need it all. */
 const milliseconds = 120_000;
 
-/** For tests: code of WebAssembly that runs quicker takes longer to compile than a test runs. */
+/** Options for tests, which open many pages and stay on none. Benchmarks do without them. */
 export const forShortVisits = [
-  "--js-flags=--liftoff-only --no-wasm-inlining --wasm-lazy-validation",
+  `--js-flags=${forShortTests.join(" ")}`,
+  // Drawing and loading need no processes of their own, and a tab keeps its frame from page to page.
+  "--in-process-gpu",
+  "--enable-features=NetworkServiceInProcess2,RenderDocument:level/crashed-frame",
 ];
 
 /**

@@ -79,8 +79,13 @@ export function copyOfRepository(
 
 /** Returns the variables that a copy inherits: none of them changes a result. */
 export function passedOn(): Readonly<Record<string, string>> {
-  const { PATH = "", NODE_COMPILE_CACHE: cache } = process.env;
-  return { PATH, NO_COLOR: "1", ...(cache === undefined ? {} : { NODE_COMPILE_CACHE: cache }) };
+  const { PATH = "", GOGC = "100", NODE_COMPILE_CACHE: cache } = process.env;
+  return {
+    PATH,
+    GOGC,
+    NO_COLOR: "1",
+    ...(cache === undefined ? {} : { NODE_COMPILE_CACHE: cache }),
+  };
 }
 
 /** Reads every file below a folder, by its relative path. */

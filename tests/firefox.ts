@@ -14,6 +14,8 @@ export function openFirefox(): Promise<Browser> {
   return launch({
     browser: "firefox",
     executablePath,
+    // No test listens to requests, and reporting one takes longer than answering it.
+    networkEnabled: false,
     // What takes the focus is in sight at once, and not after a while of scrolling.
     extraPrefsFirefox: { "ui.prefersReducedMotion": 1 },
   });

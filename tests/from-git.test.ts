@@ -19,6 +19,7 @@ afterAll(() => rmSync(scratch, { recursive: true, force: true }));
 
 /** What the programs are not bundled from. Its tools would take npm a minute more. */
 const unneeded = ["accepted", "bench", "content", "site", "tests"];
+const unneededWorkspaces = ["astro", "scripts/dependencies/machine"];
 
 function repository(): string {
   const folder = path.join(scratch, "repository");
@@ -48,9 +49,12 @@ function repository(): string {
   }
   const manifest = JSON.parse(readFileSync(path.join(root, "package.json"), "utf8"));
   manifest.devDependencies = { esbuild: manifest.devDependencies.esbuild };
-  manifest.workspaces = manifest.workspaces.filter((name: string) => !name.endsWith("/machine"));
+  manifest.workspaces = manifest.workspaces.filter(
+    (name: string) => !unneededWorkspaces.includes(name),
+  );
   writeFileSync(path.join(folder, "package.json"), JSON.stringify(manifest));
   git("init", "--quiet");
+  git("config", "core.compression", "0");
   git("add", "--all", "--force");
   git("commit", "--quiet", "--message", "All");
   return folder;

@@ -24,8 +24,13 @@ beforeAll(() => {
   folder = mkdtempSync(path.join(tmpdir(), "installed-"));
   writeFileSync(path.join(folder, "package.json"), "{}\n");
   const files = readdirSync(packages).filter((name) => name.endsWith(".tgz"));
-  const args = files.map((name) => path.join(packages, name));
-  execFileSync("npm", ["install", "--no-audit", "--no-fund", "--prefer-offline", ...args], {
+  const nameOf = (file: string) => file.replace(/-[\d.]+\.tgz$/, "");
+  expect(new Set(files.map(nameOf))).toEqual(new Set([...programs, "receipts", "receipts-astro"]));
+  // `engine-package.test.ts` and `astro-example.test.ts` install the other two.
+  const args = files
+    .filter((name) => !name.startsWith("receipts"))
+    .map((name) => path.join(packages, name));
+  execFileSync("npm", ["install", "--no-audit", "--no-fund", "--offline", ...args], {
     cwd: folder,
     stdio: "ignore",
   });

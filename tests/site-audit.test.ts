@@ -8,6 +8,8 @@ import {
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { openBrowser } from "./browser.ts";
 import { base, builtBytes, builtFiles, dist } from "./built-site.ts";
+import { filesBelow } from "./copy-of-repository.ts";
+import { siteOf } from "./lighter-site.ts";
 import { type SiteServer, serveSite } from "./static-server.ts";
 
 const files = new Map<string, Uint8Array<ArrayBuffer>>();
@@ -16,7 +18,10 @@ beforeAll(async () => {
   for (const name of builtFiles()) files.set(name, new Uint8Array(builtBytes(name)));
   server = await serveSite(dist, base);
 });
-afterAll(() => server?.close());
+afterAll(() => {
+  files.clear();
+  return server?.close();
+});
 
 test("the built site is sound, in its folder and where it is served", async () => {
   expect(await audit(await folderPlace(dist))).toMatchObject({ status: 0, problems: [] });
@@ -73,19 +78,24 @@ function flipped(bytes: Uint8Array<ArrayBuffer>, at: number): Uint8Array<ArrayBu
   return changed;
 }
 
+// A browser reads the whole site in `site-audit-page.test.ts`.
 test("a page can audit the site that it is on", async () => {
+  const lighter = await siteOf(["admission/escrow"]);
+  const host = await serveSite(lighter.folder, base);
   const browser = await openBrowser();
   try {
     const page = await browser.newPage();
-    await page.goto(`${server.origin}${base}en/`);
+    await page.goto(`${host.origin}${base}en/`);
     // As text, so that the test runner leaves the import to the browser.
     const found = await page.evaluate<AuditReport>(
       `import("${base}audit.mjs").then(({ addressPlace, audit }) =>
          audit(addressPlace(new URL("${base}", location.href).href)))`,
     );
     expect(found).toMatchObject({ status: 0, problems: [] });
-    expect(found.files).toBe(builtFiles().length - 1);
+    expect(found.files).toBe(filesBelow(lighter.folder).size - 1);
   } finally {
     await browser.close();
+    await host.close();
+    lighter.remove();
   }
 });

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { copyOfRepository, passedOn, root } from "./copy-of-repository.ts";
 
 // What an author gets for a slip: the place, from the server that shows the page while it is written, and
-// from a build, which stops. Each case writes one line into a copy of a real post.
+// from a build, which stops. Each case writes one line below the first section of a real post.
 
 const slug = "the-append-only-ledger";
 const post = `content/posts/en/${slug}.mdx`;
@@ -15,11 +15,18 @@ const removed = ["content/posts", "content/notes", "site/pages"];
 
 const copy = copyOfRepository("faults");
 const inCopy = (name: string) => path.join(copy.folder, name);
-const text = readFileSync(path.join(root, post), "utf8");
+const openingOf = (name: string) =>
+  readFileSync(path.join(root, name), "utf8")
+    .split(/^(?=## )/m)
+    .slice(0, 2)
+    .join("");
+const text = openingOf(post);
 
 beforeAll(() => {
   for (const name of removed) rmSync(inCopy(name), { recursive: true });
   for (const name of kept) cpSync(path.join(root, name), inCopy(name));
+  for (const name of kept.filter((it) => it.endsWith(".mdx")))
+    writeFileSync(inCopy(name), openingOf(name));
   cpSync(path.join(root, "artifacts"), inCopy("artifacts"), { recursive: true });
   mkdirSync(inCopy("build"));
 });

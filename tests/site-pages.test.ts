@@ -1,4 +1,4 @@
-import type { Page } from "playwright-core";
+import type { CDPSession, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { objectionsInBothColours } from "../scripts/pages/axe.ts";
 import type { MadePage } from "../scripts/pages/made-pages.ts";
@@ -61,13 +61,25 @@ describe("axe", () => {
   });
 });
 
-/** By how many pixels a page is wider than its window. Folded parts count too: a reader opens them. */
-async function excessAt(page: Page, width: number): Promise<number> {
-  await page.setViewportSize({ width, height: 800 });
-  return page.evaluate(() => {
-    for (const it of document.querySelectorAll("details")) it.open = true;
-    return document.documentElement.scrollWidth - document.documentElement.clientWidth;
+/** Returns by how many pixels a page is wider than a window of this width. */
+async function excessAt(session: CDPSession, width: number): Promise<number> {
+  // The page alone is resized: a window would be drawn anew each time.
+  const metrics = {
+    width,
+    height: 800,
+    deviceScaleFactor: 1,
+    mobile: false,
+    dontSetVisibleSize: true,
+  };
+  await session.send("Emulation.setDeviceMetricsOverride", metrics);
+  const { result } = await session.send("Runtime.evaluate", {
+    expression: `for (const it of document.querySelectorAll("details")) it.open = true;
+      [document.documentElement.scrollWidth, document.documentElement.offsetWidth]`,
+    returnByValue: true,
   });
+  const [needed, laidOut] = result.value;
+  expect(laidOut).toBe(width);
+  return needed - width;
 }
 
 /**
@@ -89,11 +101,11 @@ describe("every page", () => {
 
   // Each page is loaded once; the window is narrowed and widened on it.
   beforeAll(async () => {
-    const context = await site.browser.newContext();
+    const context = await site.browser.newContext({ viewport: null });
     // Nothing is drawn: where everything lies is asked, not how it looks.
     await context.addInitScript(() => {
       const unseen = new CSSStyleSheet();
-      unseen.replaceSync(":root, :root * { visibility: hidden !important }");
+      unseen.replaceSync(":root { display: none }");
       document.adoptedStyleSheets = [unseen];
       // Most of the site is files in boxes. The inside of one that scrolls, and whose width does not depend on
       // what it holds, cannot widen the page, and is not laid out.
@@ -103,9 +115,13 @@ describe("every page", () => {
           return contain === "inline-size" && overflowX === "auto";
         });
         for (const box of closed) box.style.contentVisibility = "hidden";
+        // Folded parts count too: a reader opens them.
+        for (const it of document.querySelectorAll("details")) it.open = true;
+        unseen.replaceSync(":root { visibility: hidden }");
       });
     });
     const page = await context.newPage();
+    const session = await context.newCDPSession(page);
     page.on("console", (message) => {
       if (message.type() === "error") complaints.push(`${page.url()}: ${message.text()}`);
     });
@@ -117,7 +133,7 @@ describe("every page", () => {
       await page.goto(site.origin + path);
       // Each page begins at the width at which the one before ended.
       for (const width of at % 2 === 0 ? widths : widths.toReversed()) {
-        const excess = await excessAt(page, width);
+        const excess = await excessAt(session, width);
         if (excess > 0) wide.get(width)?.push(`${path} by ${excess}`);
       }
     }
@@ -130,6 +146,18 @@ describe("every page", () => {
 
   test.each(widths)("fits %i pixels without sideways scrolling", (width) => {
     expect(wide.get(width)).toEqual([]);
+  });
+
+  test("a page that is too wide in a folded part is found, at the widths that it does not fit", async () => {
+    const page = await site.browser.newPage({ viewport: null });
+    await page.setContent(
+      '<!doctype html><body style="margin: 0"><details><p style="width: 400px">wide',
+    );
+    const session = await page.context().newCDPSession(page);
+    const found: number[] = [];
+    for (const width of widths) found.push(await excessAt(session, width));
+    expect(found).toEqual([0, 10, 80]);
+    await page.close();
   });
 
   test("reads whole without JavaScript", async () => {

@@ -1,5 +1,4 @@
-import { createReadStream, existsSync } from "node:fs";
-import { stat } from "node:fs/promises";
+import { existsSync, readFileSync, statSync } from "node:fs";
 import { createServer, type ServerResponse } from "node:http";
 import path from "node:path";
 import { type HostHeaders, hostHeaders } from "./host-headers.ts";
@@ -34,7 +33,7 @@ export async function serveSite(folder: string, base: string): Promise<SiteServe
   const headersOf = hostHeaders(folder);
   const server = createServer((request, response) => {
     const { pathname } = new URL(request.url ?? "/", "http://localhost");
-    void answer({ folder, base, headersOf }, decodeURIComponent(pathname), response);
+    answer({ folder, base, headersOf }, decodeURIComponent(pathname), response);
   });
   await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
   const address = server.address();
@@ -51,26 +50,23 @@ export async function serveSite(folder: string, base: string): Promise<SiteServe
 
 type Site = { readonly folder: string; readonly base: string; readonly headersOf: HostHeaders };
 
-async function answer(site: Site, pathname: string, response: ServerResponse): Promise<void> {
+function answer(site: Site, pathname: string, response: ServerResponse): void {
   const { folder, base, headersOf } = site;
   const name = pathname.startsWith(base) ? pathname.slice(base.length) : undefined;
-  const file = name === undefined ? undefined : await fileAt(folder, name);
+  const file = name === undefined ? undefined : fileAt(folder, name);
   const found = file ?? path.join(folder, "404.html");
+  const bytes = readFileSync(found);
   response.writeHead(file === undefined ? 404 : 200, {
     ...headersOf(`/${name ?? "404.html"}`),
     "content-type": types[path.extname(found)] ?? "application/octet-stream",
+    "content-length": bytes.length,
   });
-  createReadStream(found).pipe(response);
+  response.end(bytes);
 }
 
-async function fileAt(folder: string, name: string): Promise<string | undefined> {
+function fileAt(folder: string, name: string): string | undefined {
   const target = path.join(folder, name);
   if (!target.startsWith(path.resolve(folder))) return undefined;
-  const candidates =
-    name === "" || name.endsWith("/") ? [path.join(target, "index.html")] : [target];
-  for (const candidate of candidates) {
-    const found = await stat(candidate).catch(() => undefined);
-    if (found?.isFile() === true) return candidate;
-  }
-  return undefined;
+  const file = name === "" || name.endsWith("/") ? path.join(target, "index.html") : target;
+  return existsSync(file) && statSync(file).isFile() ? file : undefined;
 }
