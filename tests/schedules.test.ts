@@ -243,7 +243,7 @@ describe("evenly execute-schedules", () => {
     spawnSync(process.execPath, [program(main), ...args], {
       cwd: fileURLToPath(new URL("outbox/", demos)),
       encoding: "utf8",
-      env: environment,
+      env: { NODE_COMPILE_CACHE: process.env["NODE_COMPILE_CACHE"], ...environment },
     });
   const model = join(folder, "model.json");
   const [, host = ""] = /host=(.*)$/.exec(server.url()) ?? [];

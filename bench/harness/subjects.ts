@@ -25,15 +25,15 @@ export type Chosen = { readonly subject: BenchmarkSubject; readonly parts: reado
  * name is a subject or a part such as `admission/batch`; no name selects everything.
  */
 export async function chosenBy(names: readonly string[]): Promise<readonly Chosen[] | string> {
-  const all = await Promise.all(
-    benchmarkSubjects.map(async (subject) => ({ subject, parts: await partsOf(subject) })),
+  const named = names.map((name) => name.split("/")[0]);
+  const all = await load(
+    benchmarkSubjects.filter((it) => names.length === 0 || named.includes(it)),
   );
-  const known = all.flatMap(({ subject, parts }) => [
-    subject,
-    ...parts.map(({ name }) => `${subject}/${name}`),
-  ]);
-  const stranger = names.find((name) => !known.includes(name));
-  if (stranger !== undefined) return `"${stranger}" is no subject; there are: ${known.join(" ")}`;
+  const stranger = names.find((name) => !namesOf(all).includes(name));
+  if (stranger !== undefined) {
+    const known = namesOf(await load(benchmarkSubjects));
+    return `"${stranger}" is no subject; there are: ${known.join(" ")}`;
+  }
   const isWanted = (subject: string, part: string) =>
     names.length === 0 || names.includes(subject) || names.includes(`${subject}/${part}`);
   return all
@@ -42,4 +42,15 @@ export async function chosenBy(names: readonly string[]): Promise<readonly Chose
       parts: parts.filter(({ name }) => isWanted(subject, name)),
     }))
     .filter(({ parts }) => parts.length > 0);
+}
+
+function load(subjects: readonly BenchmarkSubject[]): Promise<readonly Chosen[]> {
+  return Promise.all(subjects.map(async (subject) => ({ subject, parts: await partsOf(subject) })));
+}
+
+function namesOf(loaded: readonly Chosen[]): readonly string[] {
+  return loaded.flatMap(({ subject, parts }) => [
+    subject,
+    ...parts.map(({ name }) => `${subject}/${name}`),
+  ]);
 }

@@ -10,7 +10,14 @@ import { publishCopy } from "../publishing/copy.testing.ts";
 import { rowOf } from "../runs/compare.ts";
 import { sha256 } from "../runs/differences.ts";
 import { type Execution, execute } from "../runs/execute.ts";
-import { type AuditReport, addressPlace, audit, auditText, folderPlace } from "./audit.mjs";
+import {
+  type AuditReport,
+  addressPlace,
+  audit,
+  auditText,
+  folderPlace,
+  withoutCarriageReturns,
+} from "./audit.mjs";
 
 // A published folder as a build makes it, of two small runs and a page. Programs of a line stand for
 // ours: what is audited is bytes.
@@ -516,3 +523,14 @@ async function inMemory() {
     },
   });
 }
+
+test("only a CR before an LF is removed, in every text of up to six characters", () => {
+  let texts = [""];
+  for (let length = 0; length <= 6; length += 1) {
+    const found = texts.map((it) =>
+      Buffer.from(withoutCarriageReturns(Buffer.from(it))).toString(),
+    );
+    expect(found).toEqual(texts.map((it) => it.replaceAll("\r\n", "\n")));
+    texts = texts.flatMap((it) => [`${it}a`, `${it}\r`, `${it}\n`]);
+  }
+});

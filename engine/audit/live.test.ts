@@ -127,7 +127,11 @@ function auditProgram(args: readonly string[], env: Readonly<Record<string, stri
   return spawnSync(process.execPath, [inRoot("scripts/audit.ts"), ...args], {
     cwd: inRoot(),
     encoding: "utf8",
-    env: { PATH: process.env["PATH"] ?? "", ...env },
+    env: {
+      PATH: process.env["PATH"] ?? "",
+      NODE_COMPILE_CACHE: process.env["NODE_COMPILE_CACHE"],
+      ...env,
+    },
   });
 }
 
