@@ -10,7 +10,7 @@ import { noEvaluation } from "./site/build/no-evaluation.ts";
 import { searchIndex } from "./site/build/search-index.ts";
 import { socialCards } from "./site/build/social-cards.ts";
 import { withoutRemarks } from "./site/build/without-remarks.ts";
-import { codeLanguages, codeTheme, roleClasses } from "./site/highlight/code.ts";
+import { codeLanguages, codeTheme, codeTransformers } from "./site/highlight/code.ts";
 import { componentPositions } from "./site/markdown/component-positions.ts";
 import { figureOrigins } from "./site/markdown/figure-origins.ts";
 import { readingTime } from "./site/markdown/reading-time.ts";
@@ -67,7 +67,7 @@ export default defineConfig({
     shikiConfig: {
       langs: codeLanguages,
       theme: codeTheme,
-      transformers: [roleClasses],
+      transformers: codeTransformers,
       wrap: null,
     },
   },

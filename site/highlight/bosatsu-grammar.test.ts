@@ -7,7 +7,7 @@ import { contextualWords, reservedWords } from "../../solver/bosatsu/parse/keywo
 import { parse } from "../../solver/bosatsu/parse/parse.ts";
 import type { Region } from "../../solver/bosatsu/tree/source.ts";
 import { bosatsuTokens } from "./bosatsu-tokens.ts";
-import { codeLanguages, codeTheme, roleClasses } from "./code.ts";
+import { codeLanguages, codeTheme, codeTransformers } from "./code.ts";
 import { roleOfClass } from "./roles.ts";
 import { type Open, tokenizeLine } from "./tokenize.ts";
 
@@ -19,7 +19,7 @@ const highlighter = await createShikiHighlighter({ langs: codeLanguages, theme: 
 async function rolesOf(text: string): Promise<readonly string[]> {
   const root = await highlighter.codeToHast(text, "bosatsu", {
     wrap: null,
-    transformers: [roleClasses],
+    transformers: codeTransformers,
   });
   const roles: string[] = [];
   collect(root, "plain", roles);

@@ -55,7 +55,7 @@ export const codeTheme = {
 };
 
 /** Gives each token the class of its role, and takes away every style attribute. */
-export const roleClasses: Transformer = {
+const roleClasses: Transformer = {
   name: "role-classes",
   pre(node) {
     node.properties["style"] = undefined;
@@ -66,6 +66,17 @@ export const roleClasses: Transformer = {
     if (role !== undefined) node.properties["class"] = `c-${role}`;
   },
 };
+
+/** Colours each line to its end. The highlighter would give up after half a second, as on a busy machine. */
+const withoutTimeLimit: Transformer = {
+  name: "without-time-limit",
+  preprocess(_, options) {
+    options.tokenizeTimeLimit = 0;
+  },
+};
+
+/** What every block of code goes through. */
+export const codeTransformers: Transformer[] = [withoutTimeLimit, roleClasses];
 
 /**
  * Numbers the lines and makes each a place that can be linked to: line 3 of `ledger` is
