@@ -31,28 +31,33 @@ type Step = { readonly tokens: readonly Token[]; readonly stack: Open };
 
 function stepAt(line: string, at: number, { grammar, stack }: Place): Step {
   const top = stack.at(-1);
-  const closing = top === undefined ? undefined : matchAt(top.end, line, at);
-  if (top !== undefined && closing !== undefined) {
-    return { tokens: [{ end: closing.end, class: top.ends }], stack: stack.slice(0, -1) };
+  const closing = top === undefined ? at : endOfMatch(top.end, line, at);
+  if (top !== undefined && closing > at) {
+    return { tokens: [{ end: closing, class: top.ends }], stack: stack.slice(0, -1) };
   }
   for (const rule of top === undefined ? grammar.rules : top.inside()) {
-    const found = matchAt(rule.tag === "match" ? rule.pattern : rule.begin, line, at);
-    if (found === undefined) continue;
-    if (rule.tag === "match") return { tokens: tokensOf(rule.token, found), stack };
-    return { tokens: [{ end: found.end, class: rule.ends }], stack: [...stack, rule] };
+    const end = endOfMatch(rule.tag === "match" ? rule.pattern : rule.begin, line, at);
+    if (end === at) continue;
+    if (rule.tag !== "match") {
+      return { tokens: [{ end, class: rule.ends }], stack: [...stack, rule] };
+    }
+    const { token, pattern } = rule;
+    if (typeof token === "string") return { tokens: [{ end, class: token }], stack };
+    return { tokens: tokensOfGroups(token, groupsOfMatch(pattern, line, at), end), stack };
   }
   const width = (line.codePointAt(at) ?? 0) > 0xffff ? 2 : 1;
   return { tokens: [{ end: at + width, class: top?.content }], stack };
 }
 
-type Found = { readonly end: number; readonly groups: readonly (readonly [number, number])[] };
+/** Where each group of a match begins and ends. */
+type Groups = readonly (readonly [number, number])[];
 
-function tokensOf(
-  token: TokenClass | readonly TokenClass[],
-  { end, groups }: Found,
+function tokensOfGroups(
+  classes: readonly TokenClass[],
+  groups: Groups,
+  end: number,
 ): readonly Token[] {
-  if (typeof token === "string") return [{ end, class: token }];
-  const tokens = token.flatMap((name, group): Token[] => {
+  const tokens = classes.flatMap((name, group): Token[] => {
     const [from, to] = groups[group] ?? [end, end];
     return [
       { end: from, class: undefined },
@@ -62,17 +67,25 @@ function tokensOf(
   return [...tokens, { end, class: undefined }];
 }
 
+/** Returns where a pattern's match at `at` ends, or `at` itself when there is none. */
+function endOfMatch(pattern: string, line: string, at: number): number {
+  const regex = regexAt(pattern, at);
+  return regex.test(line) ? regex.lastIndex : at;
+}
+
+function groupsOfMatch(pattern: string, line: string, at: number): Groups {
+  const indices = regexAt(pattern, at).exec(line)?.indices ?? [];
+  return indices.slice(1).map((it): [number, number] => it ?? [at, at]);
+}
+
 const compiled = new Map<string, RegExp>();
 
-function matchAt(pattern: string, line: string, at: number): Found | undefined {
+function regexAt(pattern: string, at: number): RegExp {
   let regex = compiled.get(pattern);
   if (regex === undefined) {
     regex = new RegExp(pattern, "dyu");
     compiled.set(pattern, regex);
   }
   regex.lastIndex = at;
-  const found = regex.exec(line);
-  if (found === null || found[0] === "") return undefined;
-  const groups = (found.indices ?? []).slice(1).map((it): [number, number] => it ?? [at, at]);
-  return { end: at + found[0].length, groups };
+  return regex;
 }
