@@ -1,8 +1,15 @@
-import { sha256OfText } from "@receipts/formats/digest.ts";
+import { hash } from "node:crypto";
 import type { Run } from "@receipts/formats/manifest.ts";
 import { fault } from "./fault.ts";
 import { artifactText } from "./products.ts";
+import { remembered } from "./remembered.ts";
 import { repositoryText } from "./repository.ts";
+
+/**
+ * Returns the SHA-256 of a text at once. Astro puts a component's script beside the instance that is ready first,
+ * so a page would depend on which of several threads ends first.
+ */
+export const digestOf = remembered((text) => hash("sha256", text));
 
 /** A file of a run with the digest of the bytes that the site shows and serves. */
 export type DigestedFile = {
@@ -13,7 +20,7 @@ export type DigestedFile = {
 };
 
 /** Returns a file that a run was given. Stops the build when it is not one of the run's materials. */
-export async function materialOf(run: Run, name: string, where?: string): Promise<DigestedFile> {
+export function materialOf(run: Run, name: string, where?: string): DigestedFile {
   if (!run.materials.some((material) => material.name === name)) {
     return fault(where, `${name} is not among the files that the run "${run.id}" is given`);
   }
@@ -22,7 +29,7 @@ export async function materialOf(run: Run, name: string, where?: string): Promis
 }
 
 /** Returns a file that a run wrote. */
-export function writtenBy(run: Run, name: string, where?: string): Promise<DigestedFile> {
+export function writtenBy(run: Run, name: string, where?: string): DigestedFile {
   return digested(name, artifactText(run, name, where));
 }
 
@@ -31,7 +38,6 @@ export function shortDigest(sha256: string): string {
   return `${sha256.slice(0, 6)}…${sha256.slice(-4)}`;
 }
 
-async function digested(name: string, text: string): Promise<DigestedFile> {
-  const bytes = new TextEncoder().encode(text).length;
-  return { name, text, sha256: await sha256OfText(text), bytes };
+function digested(name: string, text: string): DigestedFile {
+  return { name, text, sha256: digestOf(text), bytes: Buffer.byteLength(text) };
 }

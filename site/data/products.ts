@@ -1,7 +1,10 @@
 import type { Product, Run } from "@receipts/formats/manifest.ts";
 import * as z from "zod/v4/core";
 import { fault } from "./fault.ts";
+import { remembered } from "./remembered.ts";
 import { repositoryText } from "./repository.ts";
+
+const parsed = remembered<unknown>(JSON.parse);
 
 /** A file that a run wrote, as it lies in `artifacts/`. */
 export type ShownProduct = { readonly product: Product; readonly text: string };
@@ -41,7 +44,7 @@ export function jsonProductOf(
   if (product.mediaType !== "application/json") {
     return fault(where, `${product.name} of "${run.id}" is ${product.mediaType}, not JSON`);
   }
-  return { product, document: JSON.parse(text) };
+  return { product, document: parsed(text) };
 }
 
 /** Parses the run's product with this schema. Stops the build unless there is exactly one and it is valid. */
