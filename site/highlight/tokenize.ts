@@ -38,26 +38,23 @@ function stepAt(line: string, at: number, { grammar, stack }: Place): Step {
   for (const rule of top === undefined ? grammar.rules : top.inside()) {
     const end = endOfMatch(rule.tag === "match" ? rule.pattern : rule.begin, line, at);
     if (end === at) continue;
-    if (rule.tag !== "match") {
-      return { tokens: [{ end, class: rule.ends }], stack: [...stack, rule] };
-    }
-    const { token, pattern } = rule;
-    if (typeof token === "string") return { tokens: [{ end, class: token }], stack };
-    return { tokens: tokensOfGroups(token, groupsOfMatch(pattern, line, at), end), stack };
+    if (rule.tag === "match") return { tokens: tokensOf(rule, line, at, end), stack };
+    return { tokens: [{ end, class: rule.ends }], stack: [...stack, rule] };
   }
   const width = (line.codePointAt(at) ?? 0) > 0xffff ? 2 : 1;
   return { tokens: [{ end: at + width, class: top?.content }], stack };
 }
 
-/** Where each group of a match begins and ends. */
-type Groups = readonly (readonly [number, number])[];
-
-function tokensOfGroups(
-  classes: readonly TokenClass[],
-  groups: Groups,
+function tokensOf(
+  { token, pattern }: Exclude<Rule, Between>,
+  line: string,
+  at: number,
   end: number,
 ): readonly Token[] {
-  const tokens = classes.flatMap((name, group): Token[] => {
+  if (typeof token === "string") return [{ end, class: token }];
+  const indices = regexAt(pattern, at).exec(line)?.indices ?? [];
+  const groups = indices.slice(1).map((it): [number, number] => it ?? [at, at]);
+  const tokens = token.flatMap((name, group): Token[] => {
     const [from, to] = groups[group] ?? [end, end];
     return [
       { end: from, class: undefined },
@@ -71,11 +68,6 @@ function tokensOfGroups(
 function endOfMatch(pattern: string, line: string, at: number): number {
   const regex = regexAt(pattern, at);
   return regex.test(line) ? regex.lastIndex : at;
-}
-
-function groupsOfMatch(pattern: string, line: string, at: number): Groups {
-  const indices = regexAt(pattern, at).exec(line)?.indices ?? [];
-  return indices.slice(1).map((it): [number, number] => it ?? [at, at]);
 }
 
 const compiled = new Map<string, RegExp>();
