@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { availableParallelism } from "node:os";
 import path from "node:path";
-import { defineConfig } from "vitest/config";
+import { defineConfig, type TestProjectInlineConfiguration } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
 import { forShortTests } from "./tests/v8-flags.ts";
 
@@ -81,19 +81,24 @@ export default defineConfig({
     expect: { poll: { timeout: patience / 5 } },
     maxWorkers: availableParallelism(),
     sequence: { sequencer: LongestFirst },
+    // `scripts/test.ts` runs the first two beside the build, so they may not read what it writes.
     projects: [
-      {
-        extends: true,
-        test: {
-          name: "node",
-          include: [
-            "{astro,bench,command-line,disk,editors,engine,formats,ledger,scripts,site,solver,tests}/**/*.test.ts",
-          ],
-          exclude: ["**/node_modules/**", ...throughVite],
-          experimental: { viteModuleRunner: false, nodeLoader: false },
-        },
-      },
+      inNode("solver", "{formats,solver}"),
       { extends: true, test: { name: "vite", include: throughVite } },
+      inNode("others", "{astro,bench,command-line,disk,editors,engine,ledger,scripts,site,tests}"),
     ],
   },
 });
+
+/** Returns a project of the tests in these folders, which Node loads itself. */
+function inNode(name: string, folders: string): TestProjectInlineConfiguration {
+  return {
+    extends: true,
+    test: {
+      name,
+      include: [`${folders}/**/*.test.ts`],
+      exclude: ["**/node_modules/**", ...throughVite],
+      experimental: { viteModuleRunner: false, nodeLoader: false },
+    },
+  };
+}

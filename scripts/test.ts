@@ -1,5 +1,6 @@
 import { spawn } from "node:child_process";
-import { readFile } from "node:fs/promises";
+import { readFile, rm } from "node:fs/promises";
+import { availableParallelism } from "node:os";
 import { endAfterUs } from "receipts/runs/left-behind.ts";
 import { complain, say } from "receipts/terminal.ts";
 import { z } from "zod";
@@ -8,12 +9,22 @@ import { inRoot } from "./paths.ts";
 import { installTestPrograms } from "./test-programs.ts";
 
 // Everything a change must pass: the site is built from scratch under a base path, then the test
-// runner runs every suite, the linters and the browser tests among them. Arguments go to the runner.
+// runner runs every suite, the linters and the browser tests among them. The solver's tests need neither
+// the site nor other programs, so they begin beside the build. Arguments go to a single runner, after the build.
 
-const base = "/receipts/";
 const out = "build/site";
 const vitest = "node_modules/vitest/vitest.mjs";
-const reportPath = "build/test-report.json";
+
+const environment = {
+  RECEIPTS_BASE: "/receipts/",
+  RECEIPTS_DIST: out,
+  RECEIPTS_REPOSITORY: "https://git.example/receipts",
+  TZ: "UTC",
+  // Hundreds of processes load the same modules: each is compiled once.
+  NODE_COMPILE_CACHE: inRoot("build", "compile-cache"),
+  // esbuild and the type checker are written in Go, and end before their garbage matters.
+  GOGC: "400",
+};
 
 /** The part of the runner's report that is counted. */
 const reportSchema = z.object({
@@ -23,46 +34,94 @@ const reportSchema = z.object({
   numPendingTests: z.int(),
 });
 
+type Report = z.output<typeof reportSchema>;
+
+type Ended = { readonly status: number; readonly output: string };
+
+/** A runner that has crashed leaves no report. */
+type Tested = Ended & { readonly report: Report | undefined };
+
+type RunOptions = {
+  readonly env?: Readonly<Record<string, string>>;
+  /** Collects the output for the caller, since two programs would draw over each other on a terminal. */
+  readonly quietly?: boolean;
+  readonly signal?: AbortSignal;
+};
+
 process.exitCode = await testEverything(process.argv.slice(2));
 
 async function testEverything(args: readonly string[]): Promise<number> {
-  const env = {
-    RECEIPTS_BASE: base,
-    RECEIPTS_DIST: out,
-    RECEIPTS_REPOSITORY: "https://git.example/receipts",
-    TZ: "UTC",
-    // Hundreds of processes load the same modules: each is compiled once.
-    NODE_COMPILE_CACHE: inRoot("build", "compile-cache"),
-    // esbuild and the type checker are written in Go, and end before their garbage matters.
-    GOGC: "400",
-  };
+  const isWhole = args.length === 0;
+  const stop = new AbortController();
+  const early = isWhole ? [testSolver(stop.signal)] : [];
   // The build needs none of the programs that the tests install.
   const [built] = await Promise.all([
-    run(["scripts/build.ts", "--elsewhere", "--out", out], env),
+    run(["scripts/build.ts", "--elsewhere", "--out", out]),
     installTestPrograms(),
   ]);
-  if (built !== 0) {
-    complain("test: the site could not be built, so nothing was tested.");
-    return built;
+  if (built.status !== 0) {
+    stop.abort();
+    complain("test: the site could not be built, so the tests were stopped.");
+    return built.status;
   }
-  const browsers = { CHROME_PATH: requireChromium(), FIREFOX_PATH: findBrowser(firefox) ?? "" };
-  const reporters = ["--reporter=default", "--reporter=json", `--outputFile.json=${reportPath}`];
-  const status = await run([vitest, "run", ...reporters, ...args], { ...env, ...browsers });
-  const report = reportSchema.parse(JSON.parse(await readFile(inRoot(reportPath), "utf8")));
-  const skipped = report.numPendingTests === 0 ? "" : `, ${report.numPendingTests} skipped`;
-  say(`${report.numPassedTests} passed, ${report.numFailedTests} failed${skipped}`);
-  return report.success ? status : 1;
+  const env = { CHROME_PATH: requireChromium(), FIREFOX_PATH: findBrowser(firefox) ?? "" };
+  const late = runTests("test-report", isWhole ? ["--project=others"] : args, { env });
+  return summarise(await Promise.all([...early, late]));
 }
 
-function run(args: readonly string[], env: Readonly<Record<string, string>>): Promise<number> {
+/** Runs the solver's tests on the processors that the build leaves idle: most of its steps use one. */
+function testSolver(signal: AbortSignal): Promise<Tested> {
+  const workers = Math.max(1, availableParallelism() - 1);
+  const args = ["--project=!others", `--maxWorkers=${workers}`];
+  return runTests("solver-test-report", args, { quietly: true, signal });
+}
+
+/** Runs the test runner, which writes its report to `build/<name>.json`. */
+async function runTests(
+  name: string,
+  args: readonly string[],
+  options: RunOptions,
+): Promise<Tested> {
+  const file = inRoot("build", `${name}.json`);
+  await rm(file, { force: true });
+  const reporters = ["--reporter=default", "--reporter=json", `--outputFile.json=${file}`];
+  const ended = await run([vitest, "run", ...reporters, ...args], options);
+  const text = await readFile(file, "utf8").catch(() => undefined);
+  return { ...ended, report: text === undefined ? text : reportSchema.parse(JSON.parse(text)) };
+}
+
+/** Prints what was collected and the counts of all runners. Returns the exit status. */
+function summarise(runners: readonly Tested[]): number {
+  for (const { output, report, status } of runners) {
+    if (output !== "") say(output);
+    if (report === undefined) complain(`test: a runner ended with ${status} and left no report.`);
+  }
+  const total = (count: Exclude<keyof Report, "success">) =>
+    runners.reduce((sum, { report }) => sum + (report?.[count] ?? 0), 0);
+  const skipped = total("numPendingTests") === 0 ? "" : `, ${total("numPendingTests")} skipped`;
+  say(`${total("numPassedTests")} passed, ${total("numFailedTests")} failed${skipped}`);
+  return runners.every(({ status, report }) => status === 0 && report?.success) ? 0 : 1;
+}
+
+function run(
+  args: readonly string[],
+  { env = {}, quietly = false, signal }: RunOptions = {},
+): Promise<Ended> {
   const child = spawn(process.execPath, args, {
     cwd: inRoot(),
-    env: { ...process.env, ...env },
-    stdio: "inherit",
+    env: { ...process.env, ...environment, ...env },
+    stdio: quietly ? ["ignore", "pipe", "pipe"] : "inherit",
   });
   endAfterUs(child, "TERM");
+  signal?.addEventListener("abort", () => child.kill());
+  const parts: Buffer[] = [];
+  for (const stream of [child.stdout, child.stderr]) {
+    stream?.on("data", (part: Buffer) => parts.push(part));
+  }
   return new Promise((resolve, reject) => {
     child.on("error", reject);
-    child.on("close", (code) => resolve(code ?? 1));
+    child.on("close", (code) =>
+      resolve({ status: code ?? 1, output: Buffer.concat(parts).toString() }),
+    );
   });
 }
