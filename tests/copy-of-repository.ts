@@ -84,6 +84,7 @@ export function passedOn(): Readonly<Record<string, string>> {
     PATH,
     GOGC,
     NO_COLOR: "1",
+    ASTRO_DISABLE_UPDATE_CHECK: "true",
     ...(cache === undefined ? {} : { NODE_COMPILE_CACHE: cache }),
   };
 }

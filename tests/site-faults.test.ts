@@ -1,5 +1,5 @@
 import { type ChildProcess, spawn } from "node:child_process";
-import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { copyOfRepository, passedOn, root } from "./copy-of-repository.ts";
@@ -27,6 +27,9 @@ beforeAll(() => {
   for (const name of kept) cpSync(path.join(root, name), inCopy(name));
   for (const name of kept.filter((it) => it.endsWith(".mdx")))
     writeFileSync(inCopy(name), openingOf(name));
+  // No browser comes, and both programs with a database are half of what a build bundles.
+  for (const name of globSync("site/workers/*.worker.ts", { cwd: root }))
+    writeFileSync(inCopy(name), "");
   cpSync(path.join(root, "artifacts"), inCopy("artifacts"), { recursive: true });
   mkdirSync(inCopy("build"));
 });
