@@ -8,13 +8,19 @@ import { saveShard } from "receipts/runs/shards.ts";
 import { afterAll, describe, expect, test } from "vitest";
 import { bundleProgram } from "../scripts/programs/bundle.ts";
 import { acceptedExecution } from "./accepted-execution.ts";
-import { builtBytes } from "./built-site.ts";
+import { base, builtBytes, builtFiles } from "./built-site.ts";
 import { copyOfRepository, filesBelow, passedOn, root } from "./copy-of-repository.ts";
 
 // The way of somebody who adds a demo and a post, from nothing to a built site, in a checkout in another
 // folder, zone and locale than this one.
 
-const copy = copyOfRepository("an author 著者", { TZ: "Pacific/Chatham", LC_ALL: "ja_JP.UTF-8" });
+const { RECEIPTS_REPOSITORY } = process.env;
+const copy = copyOfRepository("an author 著者", {
+  TZ: "Pacific/Chatham",
+  LC_ALL: "ja_JP.UTF-8",
+  RECEIPTS_BASE: base,
+  ...(RECEIPTS_REPOSITORY === undefined ? {} : { RECEIPTS_REPOSITORY }),
+});
 const port = 20_000 + (process.pid % 20_000);
 const told: string[] = [];
 let server: ChildProcess | undefined;
@@ -170,6 +176,16 @@ describe("what was accepted", () => {
       const files = [...filesBelow(inCopy(folder))].filter(isShared);
       expect(new Map(files), folder).toEqual(new Map(here.filter(isShared)));
     }
+  });
+
+  test("leaves every page that does not list it as here, but for the count of runs", () => {
+    const lists = /^(?:(?:en|ja)\/(?:blog\/.*|demos\/|audit\/|search\/)?)?index\.html$/;
+    const uncounted = (page: Buffer) => page.toString().replace(/<a class="tally .*?<\/a>/, "");
+    const pages = builtFiles().filter((name) => name.endsWith(".html") && !lists.test(name));
+    expect(pages).toContain("ja/demos/races/index.html");
+    const differs = (name: string) =>
+      uncounted(builtBytes(name)) !== uncounted(readFileSync(inCopy(`dist/${name}`)));
+    expect(pages.filter(differs)).toEqual([]);
   });
 
   test("is added to a checksum list that is otherwise the one of the site built here", () => {
