@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import type axe from "axe-core";
 import type { Page } from "playwright-core";
+import { measureAlikeTextsOnce } from "./alike-texts.ts";
 
 declare global {
   interface Window {
@@ -13,6 +14,8 @@ type AxeOptions = {
   readonly within?: readonly string[];
   /** Only these rules. */
   readonly rules?: readonly string[];
+  /** Finds the same violations sooner, but may leave fewer texts undecided. */
+  readonly violationsOnly?: boolean;
 };
 
 const source = readFileSync(new URL(import.meta.resolve("axe-core/axe.min.js")), "utf8");
@@ -25,21 +28,42 @@ const colourRules = ["color-contrast", "link-in-text-block"];
  * break a rule: copying all the others out of the browser takes longer than checking them.
  */
 export async function readWithAxe(page: Page, options: AxeOptions = {}): Promise<axe.AxeResults> {
-  if (await page.evaluate(() => window.axe === undefined)) await page.evaluate(source);
+  if (await page.evaluate(() => window.axe === undefined)) await load(page);
+  const restore = options.violationsOnly
+    ? await page.evaluateHandle<() => void>(`(${measureAlikeTextsOnce})(axe)`)
+    : undefined;
   const report = await page.evaluate(async ({ within, rules }) => {
     for (const it of document.querySelectorAll("details")) it.open = true;
+    // Laying the page out asks for its fonts.
+    document.body.getBoundingClientRect();
+    await document.fonts.ready;
     const found = await window.axe?.run(within === undefined ? document : [...within], {
       resultTypes: ["violations"],
       ...(rules === undefined ? {} : { runOnly: { type: "rule", values: [...rules] } }),
     });
     return JSON.stringify(found);
   }, options);
+  await restore?.evaluate((it) => it());
   return JSON.parse(report);
 }
 
-/** Lists each violated rule with the elements that break it. */
-export function objections({ violations }: axe.AxeResults): readonly string[] {
-  return violations.map(({ id, nodes }) => `${id}: ${nodes.map((it) => it.html).join(" | ")}`);
+/** Brings axe into a page as a script, which the browser compiles once for all pages of a tab. */
+async function load(page: Page): Promise<void> {
+  const session = await page.context().newCDPSession(page);
+  const { exceptionDetails } = await session.send("Runtime.evaluate", { expression: source });
+  await session.detach();
+  if (exceptionDetails !== undefined)
+    throw new Error(`axe does not load: ${exceptionDetails.text}`);
+}
+
+/** Lists each violated rule with the elements that break it, and each rule that axe gave up on with an error. */
+export function objections({ violations, incomplete }: axe.AxeResults): readonly string[] {
+  return [
+    ...violations.map(({ id, nodes }) => `${id}: ${nodes.map((it) => it.html).join(" | ")}`),
+    ...incomplete.flatMap(({ id, error }) =>
+      error === undefined ? [] : `${id}: ${error.message}`,
+    ),
+  ];
 }
 
 /** Lists the rules that a page violates in light or in dark colours, and leaves it dark. */
@@ -47,9 +71,10 @@ export async function objectionsInBothColours(
   page: Page,
   options: Pick<AxeOptions, "within"> = {},
 ): Promise<readonly string[]> {
+  const asked = { ...options, violationsOnly: true };
   await page.emulateMedia({ colorScheme: "light" });
-  const light = objections(await readWithAxe(page, options));
+  const light = objections(await readWithAxe(page, asked));
   await page.emulateMedia({ colorScheme: "dark" });
-  const dark = objections(await readWithAxe(page, { ...options, rules: colourRules }));
+  const dark = objections(await readWithAxe(page, { ...asked, rules: colourRules }));
   return [...light, ...dark.map((objection) => `dark: ${objection}`)];
 }
