@@ -16,7 +16,15 @@ export function openFirefox(): Promise<Browser> {
     executablePath,
     // No test listens to requests, and reporting one takes longer than answering it.
     networkEnabled: false,
-    // What takes the focus is in sight at once, and not after a while of scrolling.
-    extraPrefsFirefox: { "ui.prefersReducedMotion": 1 },
+    extraPrefsFirefox: {
+      // What takes the focus is in sight at once, and not after a while of scrolling.
+      "ui.prefersReducedMotion": 1,
+      // A test ends before optimising PostgreSQL has paid off, and needs no process that is started in advance.
+      "javascript.options.wasm_optimizingjit": false,
+      "dom.ipc.processPrelaunch.enabled": false,
+      "browser.newtab.preload": false,
+      // Frames a second.
+      "layout.frame_rate": 15,
+    },
   });
 }

@@ -1,4 +1,4 @@
-import type { Browser, BrowserContext, Page } from "puppeteer-core";
+import type { Browser, Page } from "puppeteer-core";
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { base, dist } from "./built-site.ts";
 import { hasFirefox, openFirefox } from "./firefox.ts";
@@ -10,25 +10,14 @@ import { type SiteServer, serveSite } from "./static-server.ts";
 describe.skipIf(!hasFirefox)("in Firefox", () => {
   let server: SiteServer;
   let browser: Browser;
-  let context: BrowserContext;
   let page: Page;
   /** Errors of scripts and whatever the page's policy refuses, which Firefox tells as an error too. */
-  let complaints: string[];
+  let complaints: string[] = [];
 
   beforeAll(async () => {
     server = await serveSite(dist, base);
     browser = await openFirefox();
-  });
-
-  afterAll(async () => {
-    await browser?.close();
-    await server?.close();
-  });
-
-  beforeEach(async () => {
-    complaints = [];
-    context = await browser.createBrowserContext();
-    page = await context.newPage();
+    page = await browser.newPage();
     // As in a Chromium: a busy machine may need it all.
     page.setDefaultTimeout(120_000);
     page.on("console", (message) => {
@@ -37,8 +26,22 @@ describe.skipIf(!hasFirefox)("in Firefox", () => {
     page.on("pageerror", (error) => complaints.push(String(error)));
   });
 
-  afterEach(async () => {
-    await context?.close();
+  afterAll(async () => {
+    await browser?.close();
+    await server?.close();
+  });
+
+  // One tab for all tests, since each new one costs a process. It leaves its page, and what that has stored.
+  beforeEach(async () => {
+    await open("icon.svg");
+    await page.evaluate(() => {
+      localStorage.clear();
+      sessionStorage.clear();
+    });
+    complaints = [];
+  });
+
+  afterEach(() => {
     expect(complaints).toEqual([]);
   });
 
