@@ -13,13 +13,36 @@ const places = [
 /** How long a test waits for what a page should show: a busy machine may need it all. */
 const milliseconds = 120_000;
 
-/** Options for tests, which open many pages and stay on none. Benchmarks do without them. */
-export const forShortVisits = [
-  `--js-flags=${forShortTests.join(" ")}`,
-  // Drawing and loading need no processes of their own, and a tab keeps its frame from page to page.
-  "--in-process-gpu",
-  "--enable-features=NetworkServiceInProcess2,RenderDocument:level/crashed-frame",
+/** What tests can do without. */
+export type Visits = {
+  /**
+   * With `false` pages are laid out and take keys, but no frame is drawn. What waits for a frame waits in vain
+   * then: the mouse, the editor, `requestAnimationFrame`, an observer of sight or size.
+   */
+  readonly draws?: boolean;
+  /** With `false` no script is optimised: axe starts anew on each page, and ends before that has paid off. */
+  readonly optimises?: boolean;
+};
+
+/** Flags of V8: a heap with room for all that a short visit makes, which is then seldom collected. */
+const roomyHeap = [
+  "--min-semi-space-size=32",
+  "--max-semi-space-size=32",
+  "--initial-old-space-size=256",
+  "--no-parallel-scavenge",
 ];
+
+/** Returns options for tests, which open many pages and stay on none. Benchmarks do without them. */
+export function forShortVisits({ draws = true, optimises = true }: Visits = {}): readonly string[] {
+  const compilers = optimises ? [] : ["--no-maglev", "--no-turbofan"];
+  return [
+    `--js-flags=${[...forShortTests, ...roomyHeap, ...compilers].join(" ")}`,
+    // Drawing and loading need no processes of their own, and a tab keeps its frame from page to page.
+    "--in-process-gpu",
+    "--enable-features=NetworkServiceInProcess2,RenderDocument:level/crashed-frame",
+    ...(draws ? [] : ["--enable-begin-frame-control"]),
+  ];
+}
 
 /**
  * Starts the Chromium of this machine, with a profile of its own that is thrown away. `more` are further

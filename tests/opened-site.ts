@@ -1,11 +1,12 @@
 import type { Browser } from "playwright-core";
 import { afterAll, beforeAll } from "vitest";
-import { forShortVisits, openBrowser } from "./browser.ts";
+import { forShortVisits, openBrowser, type Visits } from "./browser.ts";
 import { base, dist } from "./built-site.ts";
 import { type SiteServer, serveSite } from "./static-server.ts";
 
 export type OpenedSite = {
   readonly browser: Browser;
+  readonly visits: Visits;
   /** `http://127.0.0.1:41234`, without the base. */
   readonly origin: string;
   /** Where a page is, by its path below the base: `en/audit/`. */
@@ -16,18 +17,19 @@ export type OpenedSite = {
  * Serves the built site and opens a browser for the calling file or block. The parts throw when read before
  * its first test.
  */
-export function openedSite(): OpenedSite {
+export function openedSite(visits: Visits = {}): OpenedSite {
   let server: SiteServer | undefined;
   let browser: Browser | undefined;
   beforeAll(async () => {
     server = await serveSite(dist, base);
-    browser = await openBrowser(forShortVisits);
+    browser = await openBrowser(forShortVisits(visits));
   });
   afterAll(async () => {
     await browser?.close();
     await server?.close();
   });
   return {
+    visits,
     get browser() {
       return opened(browser);
     },

@@ -1,12 +1,15 @@
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { readFile } from "node:fs/promises";
+import path from "node:path";
 import { decodeManifest, encodeManifest, type Manifest } from "@receipts/formats/manifest.ts";
-import type { Browser, BrowserContext, Locator, Page } from "playwright-core";
-import { afterAll, afterEach, beforeAll, beforeEach, expect, test } from "vitest";
+import type { Locator, Page } from "playwright-core";
+import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test } from "vitest";
 import { objections, readWithAxe } from "../scripts/pages/axe.ts";
 import type { AuditModule } from "../site/islands/audit/audit-module.ts";
-import { forShortVisits, openBrowser } from "./browser.ts";
-import { base, builtBytes, dist } from "./built-site.ts";
+import { base, builtBytes } from "./built-site.ts";
 import { type LighterSite, siteOf } from "./lighter-site.ts";
+import { openedSite } from "./opened-site.ts";
+import { ownTab, sharedTab } from "./shared-tab.ts";
 import { type SiteServer, serveSite } from "./static-server.ts";
 
 const manifest = decodeManifest(builtBytes("deploy-manifest.json").toString());
@@ -24,42 +27,32 @@ const repeatableOf = ({ runs }: Manifest) =>
   );
 const groups = ["lists", "sources", "schemas", "pages"];
 
-let browser: Browser;
-/** The whole site, and the one that most tests are about: with a few of its runs. */
-let whole: SiteServer;
+const whole = openedSite({ draws: false });
+const freshTab = sharedTab(whole);
+/** The site that most tests are about: with a few of its runs. */
 let lighter: LighterSite;
 let server: SiteServer;
 let repeatable: Manifest["runs"];
-let context: BrowserContext;
 let page: Page;
 
 beforeAll(async () => {
-  whole = await serveSite(dist, base);
   lighter = await siteOf(few);
   repeatable = repeatableOf(lighter.manifest);
   server = await serveSite(lighter.folder, base);
-  browser = await openBrowser(forShortVisits);
 });
 
 afterAll(async () => {
-  await browser?.close();
   await server?.close();
-  await whole?.close();
   lighter?.remove();
 });
 
 beforeEach(async () => {
-  context = await browser.newContext({ permissions: ["clipboard-read", "clipboard-write"] });
-  page = await context.newPage();
-});
-
-afterEach(async () => {
-  await context.close();
+  page = await freshTab();
 });
 
 /** Starts a check by keyboard and waits for its end; gives back what was announced. */
-async function checked({ language = "en", of = server } = {}): Promise<string> {
-  await page.goto(`${of.origin}${base}${language}/audit/`);
+async function checked({ language = "en", origin = server.origin } = {}): Promise<string> {
+  await page.goto(`${origin}${base}${language}/audit/`);
   return result();
 }
 
@@ -106,17 +99,17 @@ async function textOf(row: string): Promise<string> {
   return (await page.locator(`audit-here tr[data-row="${row}"]`).textContent()) ?? "";
 }
 
-/** Serves whatever a pattern matches with a change to its text, which has to apply somewhere. */
-async function alter(pattern: string, change: (text: string) => string): Promise<() => number> {
-  let altered = 0;
-  await page.route(pattern, async (route) => {
-    const response = await route.fetch();
-    const text = await response.text();
-    const changed = change(text);
-    if (changed !== text) altered += 1;
-    await route.fulfill({ response, body: changed });
+/** Changes files of the lighter site for the running test. The change has to apply to one of them. */
+function alter(names: readonly string[], change: (text: string) => string): void {
+  const altered = names.filter((name) => {
+    const file = path.join(lighter.folder, name);
+    const text = readFileSync(file, "utf8");
+    if (change(text) === text) return false;
+    writeFileSync(file, change(text));
+    onTestFinished(() => writeFileSync(file, text));
+    return true;
   });
-  return () => altered;
+  expect(altered.length).toBeGreaterThan(0);
 }
 
 test("the published audit program is what the page takes it for", async () => {
@@ -130,7 +123,7 @@ test("everything is good as built, by keyboard, and the report can be taken alon
     if (/Content Security Policy|Failed to load/i.test(message.text()))
       refused.push(message.text());
   });
-  expect(await checked({ of: whole })).toContain("Result: good.");
+  expect(await checked({ origin: whole.origin })).toContain("Result: good.");
   expect(await rowsWith("bad")).toEqual([]);
   expect(await rowsWith("unknown")).toEqual([]);
   const good = await rowsWith("good");
@@ -150,15 +143,15 @@ test("everything is good as built, by keyboard, and the report can be taken alon
     manifest.runs.map(({ id }) => id),
   );
   await page.getByText("Copy the report as text").press("Enter");
-  await page.waitForFunction(async () =>
-    (await navigator.clipboard.readText()).includes("Not checked:"),
-  );
-  expect(objections(await readWithAxe(page))).toEqual([]);
+  await expect
+    .poll(() => page.evaluate(() => navigator.clipboard.readText()))
+    .toContain("Not checked:");
+  expect(objections(await readWithAxe(page, { violationsOnly: true }))).toEqual([]);
   expect(refused).toEqual([]);
 });
 
 test("one byte of one artifact changed on the host makes exactly that row bad", async () => {
-  await alter("**/artifacts/admission/escrow/admission.json", (text) =>
+  alter(["artifacts/admission/escrow/admission.json"], (text) =>
     text.replace('"admitted"', '"admittee"'),
   );
   expect(await checked({ language: "ja" })).toContain("結果：不一致。");
@@ -185,14 +178,12 @@ test("what the reader types into a published result is found, and called the rea
 });
 
 test("without scripts a changed result stands there beside both digests", async () => {
-  const still = await browser.newContext({ javaScriptEnabled: false });
-  const opened = await still.newPage();
+  const opened = await ownTab(whole, { javaScriptEnabled: false });
   await opened.goto(`${server.origin}${base}en/audit/`);
   const picture = opened.locator(".forge > .read");
   expect(await picture.locator("mark").isVisible()).toBe(true);
   expect(await picture.locator(".light").textContent()).toMatch(/^Changed, in line 2/);
   expect(await opened.locator("forge-file").isVisible()).toBe(false);
-  await still.close();
 });
 
 test("the ledger's runs are repeated as well when the reader asks for the database", async () => {
@@ -200,7 +191,7 @@ test("the ledger's runs are repeated as well when the reader asks for the databa
   const [run] = ledger.filter(({ requires }) => requires.length === 0);
   if (run === undefined) throw new Error("no run of the ledger can be repeated in a browser");
   // Each starts a database: of all of them one is left in the manifest, which is then not the listed one.
-  await alter("**/deploy-manifest.json", () => encodeManifest({ ...manifest, runs: [run] }));
+  alter(["deploy-manifest.json"], () => encodeManifest({ ...manifest, runs: [run] }));
   const loaded: string[] = [];
   page.on("request", (request) => {
     if (request.url().includes("/database/engine")) loaded.push(request.url());
@@ -221,11 +212,15 @@ test("the ledger's runs are repeated as well when the reader asks for the databa
 });
 
 test("an altered program makes the runs bad that it computes otherwise, and its file", async () => {
-  const altered = await alter("**/_astro/*.js", (text) =>
-    text.replaceAll("yichus.admission/1", "yichus.admission/9"),
+  page = await ownTab(whole);
+  const scripts = readdirSync(path.join(lighter.folder, "_astro")).filter((it) =>
+    it.endsWith(".js"),
+  );
+  alter(
+    scripts.map((name) => `_astro/${name}`),
+    (text) => text.replaceAll("yichus.admission/1", "yichus.admission/9"),
   );
   expect(await checked()).toContain("Result: bad.");
-  expect(altered()).toBeGreaterThan(0);
   const admissions = repeatable.filter(({ id }) => id.startsWith("admission/"));
   expect(await rowsWith("bad")).toEqual([
     "pages bad/none",
@@ -248,7 +243,7 @@ async function saved(name: string): Promise<string> {
 }
 
 test("what is wrong is told on its own row, and what is not known is no accusation", async () => {
-  await alter("**/sources/**/batch-sample.json", (text) =>
+  alter(["sources/content/demos/admission/batch-sample.json"], (text) =>
     text.replace(/"amount": "\d+"/, '"amount": "1"'),
   );
   await page.route("**/artifacts/ledger/rebuild/rebuild.json", (route) => route.abort());
@@ -282,17 +277,21 @@ test("an input that the reader changes makes its runs edited, never bad", async 
   await page.goto(`${server.origin}${base}en/audit/`);
   await openChoices();
   await page.locator("audit-here .edit > summary").press("Enter");
-  const path = "content/demos/admission/batch-sample.json";
-  await page.locator("audit-here .edit select").selectOption(path);
+  const input = "content/demos/admission/batch-sample.json";
+  await page.locator("audit-here .edit select").selectOption(input);
   const field = page.locator("audit-here .edit textarea");
   await expect.poll(() => field.inputValue()).toMatch(/^\[/);
   await field.fill((await field.inputValue()).replace(/"amount": "\d+"/, '"amount": "1"'));
   await toggle("Pages");
   expect(await result()).toContain("Result: edited.");
   expect(await rowsWith("bad")).toEqual([]);
-  const readers = repeatable.filter(({ materials }) => materials.some(({ name }) => name === path));
+  const readers = repeatable.filter(({ materials }) =>
+    materials.some(({ name }) => name === input),
+  );
   expect(await rowsWith("edited")).toEqual(readers.map(({ id }) => `${id} good/edited`));
-  expect(await textOf("admission/escrow")).toContain(`You changed ${path}, so nothing is claimed.`);
+  expect(await textOf("admission/escrow")).toContain(
+    `You changed ${input}, so nothing is claimed.`,
+  );
 });
 
 test("without its program it claims nothing", async () => {
@@ -305,10 +304,11 @@ test("without its program it claims nothing", async () => {
 
 test("one worker repeats all runs, and a run that breaks it costs no other run", async () => {
   let started = 0;
-  await alter("**/_astro/solver.worker-*.js", (text) => {
+  await page.route("**/_astro/solver.worker-*.js", async (route) => {
     started += 1;
-    if (started > 1) return text;
-    return `onmessage = ({ data: { id } }) => postMessage({ id, tag: "broken", message: "no memory" })`;
+    if (started > 1) return route.continue();
+    const body = `onmessage = ({ data: { id } }) => postMessage({ id, tag: "broken", message: "no memory" })`;
+    return route.fulfill({ response: await route.fetch(), body });
   });
   await page.goto(`${server.origin}${base}en/audit/`);
   await toggle("Pages");

@@ -6,7 +6,7 @@ import {
   type Place,
 } from "receipts/audit/audit.mjs";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { openBrowser } from "./browser.ts";
+import { forShortVisits, openBrowser } from "./browser.ts";
 import { base, builtBytes, builtFiles, dist } from "./built-site.ts";
 import { filesBelow } from "./copy-of-repository.ts";
 import { siteOf } from "./lighter-site.ts";
@@ -29,26 +29,45 @@ test("the built site is sound, in its folder and where it is served", async () =
   expect(served).toMatchObject({ status: 0, problems: [] });
 });
 
-/** The built site in memory, with one file changed. */
-function withChanged(name: string, changed: Uint8Array<ArrayBuffer>): Place {
-  return {
+/** Audits the built site in memory, with a byte flipped in each of these files. */
+function auditWithFlipped(names: readonly string[]): Promise<AuditReport> {
+  const changed = new Set(names);
+  const place: Place = {
     address: "memory",
-    read: async (wanted) => (wanted === name ? changed : files.get(wanted)),
+    read: async (name) => {
+      const bytes = files.get(name);
+      return bytes !== undefined && changed.has(name) ? flipped(bytes, 7919) : bytes;
+    },
   };
+  return audit(place);
 }
 
-test("a byte flipped is found in every file of the site in turn, by name", async () => {
-  const unseen: string[] = [];
-  for (const [name, original] of files) {
-    // No digest of the one file with clocks is published: the audit says so instead.
-    if (name === "execution.json" || original.length === 0) continue;
-    // A file by which others are judged is read with all of them; of another one, itself is enough.
-    const skip = tellsOfOthers(name) ? () => false : (other: string) => other !== name;
-    const report = await audit(withChanged(name, flipped(original, 7919)), { skip });
-    const isTold = report.problems.some(({ sentence }) => sentence.includes(name));
-    if (!isTold || report.status !== 1) unseen.push(name);
+/** The files that an audit reads before all others; no digest of `execution.json`, with its clocks, is published. */
+const readFirst = [
+  "deploy-manifest.json",
+  "SHA256SUMS",
+  "builders.json",
+  "diff.json",
+  "history.json",
+];
+
+test.each(readFirst)("a byte flipped in %s is found, by name", async (name) => {
+  const { status, problems } = await auditWithFlipped([name]);
+  expect(problems.filter(({ sentence }) => sentence.includes(name))).not.toEqual([]);
+  expect(status).toBe(1);
+});
+
+test("a byte flipped is found in every other file, by name, and no file beside it is blamed", async () => {
+  const others = builtFiles().filter(
+    (name) => ![...readFirst, "execution.json"].includes(name) && files.get(name)?.length !== 0,
+  );
+  for (const half of [0, 1]) {
+    const names = others.filter((_, at) => at % 2 === half);
+    const { status, problems } = await auditWithFlipped(names);
+    const told = problems.map(({ kind, name, sentence }) => [kind, name, sentence.includes(name)]);
+    expect(told).toEqual(names.toSorted().map((name) => ["changed", name, true]));
+    expect(status).toBe(1);
   }
-  expect(unseen).toEqual([]);
 });
 
 test("every file that is gone is missed, by name", async () => {
@@ -82,7 +101,7 @@ function flipped(bytes: Uint8Array<ArrayBuffer>, at: number): Uint8Array<ArrayBu
 test("a page can audit the site that it is on", async () => {
   const lighter = await siteOf(["admission/escrow"]);
   const host = await serveSite(lighter.folder, base);
-  const browser = await openBrowser();
+  const browser = await openBrowser(forShortVisits({ draws: false }));
   try {
     const page = await browser.newPage();
     await page.goto(`${host.origin}${base}en/`);

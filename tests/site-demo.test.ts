@@ -1,27 +1,26 @@
-import type { BrowserContext, Locator, Page } from "playwright-core";
+import type { Locator, Page } from "playwright-core";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { objectionsInBothColours } from "../scripts/pages/axe.ts";
 import { encodeFragment } from "../site/islands/workbench/fragment.ts";
 import { openedSite } from "./opened-site.ts";
+import { sharedTab } from "./shared-tab.ts";
 
 const site = openedSite();
-let context: BrowserContext;
+const freshTab = sharedTab(site);
 let page: Page;
 /** What the page's policy refuses, and errors of its scripts. */
 let complaints: string[] = [];
 
 beforeEach(async () => {
-  context = await site.browser.newContext({ permissions: ["clipboard-read", "clipboard-write"] });
+  page = await freshTab();
   complaints = [];
-  page = await context.newPage();
   page.on("console", (message) => {
     if (message.type() === "error") complaints.push(message.text());
   });
   page.on("pageerror", (error) => complaints.push(error.message));
 });
 
-afterEach(async () => {
-  await context.close();
+afterEach(() => {
   expect(complaints).toEqual([]);
 });
 
@@ -294,7 +293,7 @@ describe("a link", () => {
     await button("copy").press("Enter");
     await bench().getByText("The link is copied").waitFor();
     const link = await page.evaluate(() => navigator.clipboard.readText());
-    await page.goto("about:blank");
+    await page.goto(site.address("icon.svg"));
     await page.goto(link);
     expect(await said("edited")).toContain("the handlers, a generated batch, the search bound");
     expect(await control("seed").inputValue()).toBe("5");

@@ -1,7 +1,7 @@
 import { readdirSync } from "node:fs";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { openBrowser } from "./browser.ts";
+import { forShortVisits, openBrowser } from "./browser.ts";
 import { base, builtBytes, builtFiles } from "./built-site.ts";
 
 // The feeds as a reader of feeds takes them: parsed as XML by a browser, which refuses what is not well formed.
@@ -16,7 +16,7 @@ type Feed = {
 let browser: Browser;
 let page: Page;
 beforeAll(async () => {
-  browser = await openBrowser();
+  browser = await openBrowser(forShortVisits({ draws: false }));
   page = await browser.newPage();
 });
 afterAll(() => browser?.close());

@@ -1,8 +1,8 @@
-import type { Browser } from "playwright-core";
+import type { Browser, Page } from "playwright-core";
 import { addressPlace, audit } from "receipts/audit/audit.mjs";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { findNginx, serveWithNginx } from "../scripts/servers/nginx.ts";
-import { openBrowser } from "./browser.ts";
+import { forShortVisits, openBrowser } from "./browser.ts";
 import { base, builtFiles, dist } from "./built-site.ts";
 import { type SiteServer, serveSite } from "./static-server.ts";
 
@@ -19,7 +19,7 @@ describe.skipIf(nginx === undefined)("on nginx", () => {
   let browser: Browser;
   beforeAll(async () => {
     if (nginx !== undefined) host = await serveWithNginx(nginx, dist, base);
-    browser = await openBrowser();
+    browser = await openBrowser(forShortVisits({ draws: false }));
   });
   afterAll(async () => {
     await browser?.close();
@@ -55,10 +55,15 @@ describe.skipIf(nginx === undefined)("on nginx", () => {
 describe("over plain http, as in a network of one's own", () => {
   let host: SiteServer;
   let browser: Browser;
+  let page: Page;
   beforeAll(async () => {
     host = await serveSite(dist, base);
     // Localhost counts as secure, so this machine gets another name.
-    browser = await openBrowser(["--host-resolver-rules=MAP lan.test 127.0.0.1"]);
+    browser = await openBrowser([
+      ...forShortVisits({ draws: false }),
+      "--host-resolver-rules=MAP lan.test 127.0.0.1",
+    ]);
+    page = await browser.newPage();
   });
   afterAll(async () => {
     await browser?.close();
@@ -71,10 +76,8 @@ describe("over plain http, as in a network of one's own", () => {
     ["en/runs/admission/escrow/", "Run it"],
     ["en/sources/content/demos/admission/batch-sample.json/", "Copy"],
   ] as const)("%s says why it can't: %s", async ([address, label]) => {
-    const page = await browser.newPage();
     await page.goto(`${host.origin.replace("127.0.0.1", "lan.test")}${base}${address}`);
     await page.locator("main").getByRole("button", { name: label }).first().press("Enter");
     await page.locator("main").getByText("This page came over plain http").waitFor();
-    await page.close();
   });
 });

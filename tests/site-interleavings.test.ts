@@ -4,19 +4,22 @@ import { expect, test } from "vitest";
 import { objectionsInBothColours } from "../scripts/pages/axe.ts";
 import { walk } from "./keyboard-walk.ts";
 import { openedSite } from "./opened-site.ts";
+import { ownTab, sharedTab } from "./shared-tab.ts";
 
 const site = openedSite();
+const freshTab = sharedTab(site);
 
 const demos = 10;
 const refused: string[] = [];
 
 async function open(
   language: string,
-  { fragment = "", ...options }: { fragment?: string; javaScriptEnabled?: boolean } = {},
+  { fragment = "", javaScriptEnabled = true } = {},
 ): Promise<Page> {
   // What takes the focus is in sight at once, and not after a while of scrolling.
-  const context = await site.browser.newContext({ reducedMotion: "reduce", ...options });
-  const page = await context.newPage();
+  const page = javaScriptEnabled
+    ? await freshTab({ reducedMotion: "reduce" })
+    : await ownTab(site, { reducedMotion: "reduce", javaScriptEnabled });
   page.on("console", (message) => {
     if (/Content Security Policy/i.test(message.text())) refused.push(message.text());
   });
@@ -47,7 +50,6 @@ test("without JavaScript every schedule is there, drawn and as a table", async (
   // What was taken on a server was there what it is in the model.
   expect(await page.locator("figure.schedule .mark.good").count()).toBeGreaterThan(demos);
   expect(await page.locator("figure.schedule .mark.bad").count()).toBe(0);
-  await page.context().close();
 });
 
 test("every schedule is gone through by keyboard, and each step is said and marked", async () => {
@@ -66,7 +68,6 @@ test("every schedule is gone through by keyboard, and each step is said and mark
     const id = await figure.getAttribute("id");
     expect(new URL(page.url()).hash).toBe(`#${id}:${steps}`);
   }
-  await page.context().close();
 });
 
 test("an address leads to a step, and back one; the handler's line is marked", async () => {
@@ -78,7 +79,6 @@ test("an address leads to a step, and back one; the handler's line is marked", a
   await figure.getByText("Step back").press("Enter");
   expect(await now.getAttribute("data-step")).toBe("3");
   expect(await status.textContent()).toContain("writes balance = 80");
-  await page.context().close();
 });
 
 const source = (path: string): string => readFileSync(`content/demos/interleaving/${path}`, "utf8");
@@ -157,7 +157,6 @@ test("a scenario runs here: the published bytes, then an edit that mends and one
   await write("account.properties.bosatsu", hostile);
   await run("Broken: <img src=x> is lost.");
   expect(await bench.locator("img").count()).toBe(0);
-  await page.context().close();
 });
 
 test("the editor underlines what is wrong in handlers and scenario, and tells types", async () => {
@@ -185,7 +184,6 @@ test("the editor underlines what is wrong in handlers and scenario, and tells ty
   // Tab leaves it, as it leaves any text box.
   await editor.press("Tab");
   expect(await editor.evaluate(hasFocusInShadow)).toBe(false);
-  await page.context().close();
 });
 
 test("the address carries demo, edits and step to another page", async () => {
@@ -203,7 +201,6 @@ test("the address carries demo, edits and step to another page", async () => {
   await expect.poll(() => new URL(page.url()).hash).toMatch(/&step=3&account\.bosatsu=[\w-]+$/);
   const { hash } = new URL(page.url());
   expect(hash).toContain("#i1:demo=interleaving/lost-update-mended&");
-  await page.context().close();
 
   const other = await open("ja", { fragment: hash });
   const lab = labOf(other);
@@ -213,7 +210,6 @@ test("the address carries demo, edits and step to another page", async () => {
   await now.waitFor();
   expect(await now.getAttribute("data-step")).toBe("3");
   expect(new URL(other.url()).hash).toBe(hash);
-  await other.context().close();
 });
 
 test.each([
@@ -228,7 +224,6 @@ test.each([
     await bench.getByText(message).waitFor();
     expect(await status.locator("*").count()).toBe(1);
     expect(await editor.count()).toBe(0);
-    await page.context().close();
   },
 );
 
@@ -256,7 +251,6 @@ test("the keyboard reaches every control of the demo, in the order in which they
   expect(await status.textContent()).toContain("Step 0 of 4");
   await first.getByRole("button", { name: "Step on" }).press("Space");
   expect(await status.textContent()).toContain("Step 1 of 4");
-  await page.context().close();
 });
 
 /** Of the schedules on the page, those in which no two transactions are open at once. */
@@ -307,7 +301,6 @@ test("a schedule is taken on PostgreSQL in this tab, beside model and server", a
   await take("check-then-act");
   // One database for all of them.
   expect(loaded).toHaveLength(3);
-  await page.context().close();
 });
 
 test("statements that do otherwise than the model are noticed in this tab", async () => {
@@ -330,7 +323,6 @@ test("statements that do otherwise than the model are noticed in this tab", asyn
     'step 4, one: payments should be ["k1","k1"], and is ["k1"].',
   );
   expect(await figure.locator(".turns .further .bad:visible").count()).toBe(1);
-  await page.context().close();
 });
 
 test("a database that does not arrive can be stopped", async () => {
@@ -343,7 +335,6 @@ test("a database that does not arrive can be stopped", async () => {
   expect(await panel.locator("button.go").evaluate((it) => it === document.activeElement)).toBe(
     true,
   );
-  await page.context().close();
 });
 
 function hasFocusInShadow(element: Element): boolean {
@@ -362,7 +353,6 @@ test("a run that does not end can be stopped", async () => {
   await bench.locator(".lab button.go").press("Enter");
   await bench.locator(".lab button.stop").press("Enter");
   await bench.getByText("答えが出る前に止めました").waitFor();
-  await page.context().close();
 });
 
 test("nothing for axe to say, in either colours", async () => {
@@ -372,7 +362,6 @@ test("nothing for axe to say, in either colours", async () => {
   // The rest of the page is tested with all others.
   const within = ["#schedule-interleaving-overtaking", "interleave-here", "schedule-in-tab"];
   expect(await objectionsInBothColours(page, { within })).toEqual([]);
-  await page.context().close();
 });
 
 test("no policy was violated, and no script failed", () => {

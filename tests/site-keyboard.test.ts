@@ -1,22 +1,20 @@
-import type { BrowserContext, Page } from "playwright-core";
-import { afterEach, beforeEach, describe, expect, test } from "vitest";
+import type { Page } from "playwright-core";
+import { beforeEach, describe, expect, test } from "vitest";
 import { type Walk, walk } from "./keyboard-walk.ts";
 import { openedSite } from "./opened-site.ts";
+import { sharedTab } from "./shared-tab.ts";
 
 // Each demo from its first control to its last with nothing but a keyboard. The ledger in the tab and the
 // interleavings are walked through where their own tests have them open.
 
 const site = openedSite();
-let context: BrowserContext;
+const freshTab = sharedTab(site);
 let page: Page;
 
 beforeEach(async () => {
   // What takes the focus is in sight at once, and not after a while of scrolling.
-  context = await site.browser.newContext({ reducedMotion: "reduce" });
-  page = await context.newPage();
+  page = await freshTab({ reducedMotion: "reduce" });
 });
-
-afterEach(() => context.close());
 
 const open = (path: string) => page.goto(site.address(path));
 const whole: Omit<Walk, "stops"> = { missed: [], backward: [], unseen: [], leaves: true };

@@ -1,9 +1,10 @@
 import type { BrowserContext, Page } from "playwright-core";
-import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from "vitest";
+import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { objectionsInBothColours } from "../scripts/pages/axe.ts";
 import { builtBytes, builtFiles } from "./built-site.ts";
 import { walk } from "./keyboard-walk.ts";
 import { openedSite } from "./opened-site.ts";
+import { ownTab, sharedTab } from "./shared-tab.ts";
 
 // The ledger in the tab, in a real browser: one that is opened once and worked at by keyboard, and
 // others that do not get as far as that.
@@ -12,7 +13,7 @@ const path = "en/demos/ledger-live/";
 const workerScript = "**/_astro/live-ledger.worker-*.js";
 const engine = "**/database/engine.wasm-*.packed";
 
-const site = openedSite();
+const site = openedSite({ draws: false });
 
 describe("an open ledger", () => {
   let context: BrowserContext;
@@ -305,7 +306,7 @@ describe("an open ledger", () => {
     );
     expect(await journals().count()).toBe(10);
     for (const it of await page.locator(".ledger-page details.part > summary").all())
-      await it.click();
+      await it.press("Enter");
   });
 
   test("has every control as a stop of the keyboard, in order, and seen", async () => {
@@ -339,15 +340,13 @@ describe("an open ledger", () => {
 });
 
 describe("a ledger that does not open", () => {
-  let context: BrowserContext;
+  const freshTab = sharedTab(site);
+  const viewport = { width: 390, height: 800 };
   let page: Page;
 
   beforeEach(async () => {
-    context = await site.browser.newContext({ viewport: { width: 390, height: 800 } });
-    page = await context.newPage();
+    page = await freshTab({ viewport });
   });
-
-  afterEach(() => context.close());
 
   async function press(): Promise<void> {
     await page.goto(site.address(path));
@@ -380,6 +379,7 @@ describe("a ledger that does not open", () => {
   });
 
   test("because nothing arrives any more", async () => {
+    page = await ownTab(site, { viewport });
     await page.clock.install();
     await page.route(engine, () => undefined);
     await press();
@@ -423,12 +423,10 @@ describe("a ledger that does not open", () => {
   });
 
   test("because scripts do not run, leaves a page that reads whole", async () => {
-    const still = await site.browser.newContext({ javaScriptEnabled: false });
-    const plain = await still.newPage();
+    const plain = await ownTab(site, { javaScriptEnabled: false });
     await plain.goto(site.address(path));
     expect(await plain.locator("ledger-live").isVisible()).toBe(false);
     expect(await plain.locator("table.balances").isVisible()).toBe(true);
     expect(await plain.locator("noscript").first().isVisible()).toBe(true);
-    await still.close();
   });
 });

@@ -1,16 +1,23 @@
 import { decodeInterleaving } from "@receipts/formats/interleaving.ts";
-import type { BrowserContextOptions, Page } from "playwright-core";
+import type { Page } from "playwright-core";
 import { describe, expect, test } from "vitest";
 import { builtBytes } from "./built-site.ts";
 import { openedSite } from "./opened-site.ts";
+import { ownTab, type Setting, sharedTab } from "./shared-tab.ts";
 
-const site = openedSite();
+const site = openedSite({ draws: false });
+const freshTab = sharedTab(site);
 const complaints: string[] = [];
 
 /** A page on which nothing moves, unless the options say otherwise. */
-async function open(path: string, options: BrowserContextOptions = {}): Promise<Page> {
-  const context = await site.browser.newContext({ reducedMotion: "reduce", ...options });
-  const page = await context.newPage();
+async function open(
+  path: string,
+  { javaScriptEnabled = true, ...more }: Setting & { javaScriptEnabled?: boolean } = {},
+): Promise<Page> {
+  const setting: Setting = { reducedMotion: "reduce", ...more };
+  const page = javaScriptEnabled
+    ? await freshTab(setting)
+    : await ownTab(site, { ...setting, javaScriptEnabled });
   page.on("pageerror", (error) => complaints.push(error.message));
   page.on("console", (message) => {
     if (/Content Security Policy/i.test(message.text())) complaints.push(message.text());
@@ -41,7 +48,6 @@ describe.each(openings)("%s", (path, control, fact) => {
         expect(y + height, part).toBeLessThanOrEqual(844);
       }
       expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
-      await page.context().close();
     },
   );
 });
@@ -70,14 +76,12 @@ describe("the orders of the relay", () => {
     await page.locator("orders-here input[type=radio]:checked").press("ArrowLeft");
     await expect.poll(() => says.textContent()).toContain("Lost.");
     expect(await page.locator("orders-here .wrong").textContent()).toContain("never read");
-    await page.context().close();
   });
 
   test("stand finished without scripts, at the one that fails", async () => {
     const page = await open("ja/blog/why-the-watermark/", { javaScriptEnabled: false });
     expect(await page.locator("orders-here .wrong").isVisible()).toBe(true);
     expect(await page.locator("orders-here input").first().isVisible()).toBe(false);
-    await page.context().close();
   });
 });
 
@@ -105,14 +109,12 @@ describe("the forgeries", () => {
     const before = await page.locator("correct-bill tfoot").textContent();
     await price.press("ArrowRight");
     await expect.poll(() => page.locator("correct-bill tfoot").textContent()).not.toBe(before);
-    await page.context().close();
   });
 
   test("stand finished without scripts, with everything that was printed", async () => {
     const page = await open("en/blog/the-append-only-ledger/", { javaScriptEnabled: false });
     expect(await page.locator("forgery-steps samp:visible").count()).toBe(5);
     expect(await page.locator("forgery-steps button:visible").count()).toBe(0);
-    await page.context().close();
   });
 });
 
@@ -128,7 +130,6 @@ test("an amount is moved by keyboard, and a refused transfer is forced in", asyn
   await amount.press("ArrowLeft");
   await amount.press("ArrowLeft");
   await expect.poll(() => says.textContent()).toContain("6 of 8 need no lock.");
-  await page.context().close();
 });
 
 /** Addresses of chapters that pages had before, which others may have linked. */

@@ -4,6 +4,7 @@ import { objectionsInBothColours } from "../scripts/pages/axe.ts";
 import type { MadePage } from "../scripts/pages/made-pages.ts";
 import { lastingPages } from "./built-site.ts";
 import { openedSite } from "./opened-site.ts";
+import { ownTab, sharedTab } from "./shared-tab.ts";
 
 // One page of each kind in each language; every other page is made by the same template.
 const kinds = [
@@ -34,22 +35,24 @@ const kinds = [
 ] as const;
 
 const site = openedSite();
+const undrawn = openedSite({ draws: false, optimises: false });
+const freshTab = sharedTab(site);
 
 describe("axe", () => {
   let page: Page;
   beforeAll(async () => {
-    const context = await site.browser.newContext({ reducedMotion: "reduce" });
+    const context = await undrawn.browser.newContext({ reducedMotion: "reduce" });
     page = await context.newPage();
   });
   afterAll(() => page.context().close());
 
   test.each(kinds)("objects to nothing on %s /%s, in either colours", async (_, path) => {
-    await page.goto(site.address(path));
+    await page.goto(undrawn.address(path));
     expect(await objectionsInBothColours(page)).toEqual([]);
   });
 
   test("objects to planted faults, also to one in dark colours alone", async () => {
-    await page.goto(site.address("en/nowhere/"));
+    await page.goto(undrawn.address("en/nowhere/"));
     await page.locator("h1").evaluate((title) => {
       title.style.color = "#222";
       title.after(document.createElement("button"));
@@ -58,6 +61,30 @@ describe("axe", () => {
       "button-name: <button></button>",
       expect.stringMatching(/^dark: color-contrast: <h1/),
     ]);
+  });
+
+  test("objects to each text that is hard to read, among others like it that are not", async () => {
+    await page.goto(undrawn.address("en/nowhere/"));
+    await page.locator("main").evaluate((main) => {
+      const add = (id: string, style: string, to: Element = main) => {
+        const part = to.appendChild(document.createElement("div"));
+        part.id = id;
+        part.textContent = "some words";
+        part.style.cssText = style;
+        return part;
+      };
+      const grey = "background: light-dark(#333, #ccc);";
+      add("large", "color: light-dark(#888, #777); font-size: 2rem");
+      add("small", "color: light-dark(#888, #777)");
+      add("fine", "");
+      add("faded", "opacity: 0.3");
+      add("inside", "", add("ground", `${grey} color: var(--paper)`)).style.color = "var(--ink)";
+      add("below", `${grey} color: var(--paper); height: 4rem`);
+      add("above", "position: relative; top: -2rem");
+    });
+    const found = await objectionsInBothColours(page, { within: ["main"] });
+    const ids = ["small", "faded", "inside", "above"];
+    expect(found.map((it) => it.match(/(?<=id=")\w+/g))).toEqual([ids, ids]);
   });
 });
 
@@ -101,7 +128,7 @@ describe("every page", () => {
 
   // Each page is loaded once; the window is narrowed and widened on it.
   beforeAll(async () => {
-    const context = await site.browser.newContext({ viewport: null });
+    const context = await undrawn.browser.newContext({ viewport: null });
     // Nothing is drawn: where everything lies is asked, not how it looks.
     await context.addInitScript(() => {
       const unseen = new CSSStyleSheet();
@@ -127,10 +154,10 @@ describe("every page", () => {
     });
     page.on("pageerror", (error) => complaints.push(`${page.url()}: ${error.message}`));
     page.on("request", (request) => {
-      if (!request.url().startsWith(site.origin)) complaints.push(`asks for ${request.url()}`);
+      if (!request.url().startsWith(undrawn.origin)) complaints.push(`asks for ${request.url()}`);
     });
     for (const [at, { address: path }] of visited().entries()) {
-      await page.goto(site.origin + path);
+      await page.goto(undrawn.origin + path);
       // Each page begins at the width at which the one before ended.
       for (const width of at % 2 === 0 ? widths : widths.toReversed()) {
         const excess = await excessAt(session, width);
@@ -149,7 +176,7 @@ describe("every page", () => {
   });
 
   test("a page that is too wide in a folded part is found, at the widths that it does not fit", async () => {
-    const page = await site.browser.newPage({ viewport: null });
+    const page = await undrawn.browser.newPage({ viewport: null });
     await page.setContent(
       '<!doctype html><body style="margin: 0"><details><p style="width: 400px">wide',
     );
@@ -161,8 +188,7 @@ describe("every page", () => {
   });
 
   test("reads whole without JavaScript", async () => {
-    const context = await site.browser.newContext({ javaScriptEnabled: false });
-    const page = await context.newPage();
+    const page = await ownTab(site, { javaScriptEnabled: false });
     await page.goto(site.address("en/demos/admission/"));
     for (const rule of ["non-negative", "credit-cap", "d-stays-even"]) {
       const reason = page.locator(".verdicts .why b", { hasText: rule });
@@ -174,14 +200,12 @@ describe("every page", () => {
     expect(await page.locator("button:visible").count()).toBe(0);
     await page.goto(site.address("en/runs/admission/escrow/"));
     expect(await page.getByText("yichus.admission/1").first().isVisible()).toBe(true);
-    await context.close();
   });
 });
 
 describe("the theme", () => {
   test("follows the system until a reader chooses, and keeps the choice", async () => {
-    const context = await site.browser.newContext({ colorScheme: "dark" });
-    const page = await context.newPage();
+    const page = await freshTab({ colorScheme: "dark" });
     const paper = () => page.evaluate(() => getComputedStyle(document.body).backgroundColor);
     await page.goto(site.address("en/"));
     const dark = await paper();
@@ -192,14 +216,12 @@ describe("the theme", () => {
     expect(await paper()).toBe(light);
     await page.locator("button.theme").click();
     expect(await paper()).toBe(dark);
-    await context.close();
   });
 });
 
 describe("a figure", () => {
   test("shows the line that says it, by keyboard, and gives the focus back", async () => {
-    const context = await site.browser.newContext();
-    const page = await context.newPage();
+    const page = await freshTab();
     await page.goto(site.address("en/blog/why-the-watermark/"));
     const figure = page.locator("article > p a.figure").first();
     const shown = await figure.textContent();
@@ -216,12 +238,10 @@ describe("a figure", () => {
     const place = page.locator(":target").first();
     await place.waitFor({ state: "visible" });
     expect(await place.textContent()).toContain(shown);
-    await context.close();
   });
 
   test("leads to that line without scripts", async () => {
-    const context = await site.browser.newContext({ javaScriptEnabled: false });
-    const page = await context.newPage();
+    const page = await ownTab(site, { javaScriptEnabled: false });
     await page.goto(site.address("en/blog/why-the-watermark/"));
     const figure = page.locator("article > p a.figure").first();
     const shown = await figure.textContent();
@@ -229,16 +249,12 @@ describe("a figure", () => {
     const line = page.locator("li:target mark");
     await line.waitFor({ state: "visible" });
     expect(await line.textContent()).toBe(shown);
-    await context.close();
   });
 });
 
 describe("a place in a file", () => {
   test("that a program printed leads to its line, and the file can be copied as it is", async () => {
-    const context = await site.browser.newContext({
-      permissions: ["clipboard-read", "clipboard-write"],
-    });
-    const page = await context.newPage();
+    const page = await freshTab();
     await page.goto(site.address("en/runs/admission/drift/"));
     const place = page.locator("pre.typed a[href*='/sources/']").first();
     const [, name = "", line = ""] =
@@ -257,6 +273,5 @@ describe("a place in a file", () => {
       new URL((await raw.getAttribute("href")) ?? "", page.url()).href,
     );
     expect(copied).toBe(await served.text());
-    await context.close();
   });
 });

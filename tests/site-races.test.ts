@@ -1,17 +1,24 @@
-import type { BrowserContextOptions, Locator, Page } from "playwright-core";
+import type { Locator, Page } from "playwright-core";
 import { describe, expect, test } from "vitest";
 import { objectionsInBothColours } from "../scripts/pages/axe.ts";
 import { builtBytes } from "./built-site.ts";
 import { walk } from "./keyboard-walk.ts";
 import { openedSite } from "./opened-site.ts";
+import { ownTab, type Setting, sharedTab } from "./shared-tab.ts";
 
 const site = openedSite();
+const freshTab = sharedTab(site);
 const complaints: string[] = [];
 
 /** A page on which nothing moves, unless the options say otherwise. */
-async function open(path: string, options: BrowserContextOptions = {}): Promise<Page> {
-  const context = await site.browser.newContext({ reducedMotion: "reduce", ...options });
-  const page = await context.newPage();
+async function open(
+  path: string,
+  { javaScriptEnabled = true, ...more }: Setting & { javaScriptEnabled?: boolean } = {},
+): Promise<Page> {
+  const setting: Setting = { reducedMotion: "reduce", ...more };
+  const page = javaScriptEnabled
+    ? await freshTab(setting)
+    : await ownTab(site, { ...setting, javaScriptEnabled });
   page.on("pageerror", (error) => complaints.push(error.message));
   page.on("console", (message) => {
     if (/Content Security Policy/i.test(message.text())) complaints.push(message.text());
@@ -54,7 +61,6 @@ describe("the last ticket", () => {
     expect(rest).toEqual({ missed: [], backward: [], unseen: [], leaves: true });
     expect(stops.length).toBeGreaterThan(Number(committed.orders));
     expect(await race.locator(".way").count()).toBe(Number(committed.orders));
-    await page.context().close();
   });
 
   test("says how many orders sell it twice at each level, as the run counted them", async () => {
@@ -74,7 +80,6 @@ describe("the last ticket", () => {
     expect(await says.textContent()).toContain("(40001)");
     await does("reveal").press("Enter");
     expect(await race.locator(".way.good").count()).toBe(Number(repeatable.orders));
-    await page.context().close();
   });
 
   test("is sold once in every order with `for update`: who comes second waits, and sees none", async () => {
@@ -90,12 +95,11 @@ describe("the last ticket", () => {
     await expect.poll(() => boxes.allTextContents()).toContain("Ben: sees 0");
     await does("link").press("Enter");
     await expect.poll(() => page.url()).toContain("run=race/last-ticket-for-update&");
+    const shown = await boxes.count();
     const other = await open(`ja/${new URL(page.url()).hash}`);
     const there = raceIn(other, "last-ticket");
-    await expect.poll(() => there.boxes.count()).toBe(await boxes.count());
+    await expect.poll(() => there.boxes.count()).toBe(shown);
     expect(await there.race.getByLabel("for update").isChecked()).toBe(true);
-    await page.context().close();
-    await other.context().close();
   });
 
   test.each(["en", "ja"])(
@@ -108,7 +112,6 @@ describe("the last ticket", () => {
         const { y, height } = (await part.boundingBox()) ?? { y: 844, height: 1 };
         expect(y + height).toBeLessThanOrEqual(844);
       }
-      await page.context().close();
     },
   );
 
@@ -120,7 +123,6 @@ describe("the last ticket", () => {
     expect(asked).toEqual([]);
     await raceIn(page, "last-ticket").does("go 0").hover();
     await expect.poll(() => asked.filter((it) => it.endsWith("race.json")).length).toBe(2);
-    await page.context().close();
   });
 
   test("says so when the answers do not come, and tries again at the next press", async () => {
@@ -132,7 +134,6 @@ describe("the last ticket", () => {
     await page.unroute("**/race.json");
     await does("go 0").press("Enter");
     await expect.poll(() => boxes.count()).toBe(1);
-    await page.context().close();
   });
 
   test("goes through an order turn by turn, or at once where nothing should move", async () => {
@@ -146,7 +147,6 @@ describe("the last ticket", () => {
       const first = await boxes.count();
       await expect.poll(() => boxes.count(), { timeout: 15_000 }).toBe(8);
       const moves = await boxes.last().evaluate((it) => getComputedStyle(it).animationName);
-      await page.context().close();
       return { first, moves };
     };
     expect(await counts("reduce")).toEqual({ first: 8, moves: "none" });
@@ -171,8 +171,6 @@ describe("a link", () => {
     const there = raceIn(other, "doctors");
     await expect.poll(() => there.boxes.count()).toBe(3);
     expect(await there.race.locator("input[type=radio]").nth(2).isChecked()).toBe(true);
-    await page.context().close();
-    await other.context().close();
   });
 
   test.each(["turns=00000000000", "turns=!", "level=nothing&turns=0"])(
@@ -183,7 +181,6 @@ describe("a link", () => {
       const { says, boxes } = raceIn(page, "last-ticket");
       await expect.poll(() => says.textContent()).toContain("cannot be taken here");
       expect(await boxes.count()).toBe(0);
-      await page.context().close();
     },
   );
 });
@@ -196,7 +193,6 @@ test("many orders are a strip to go through by keyboard", async () => {
   await expect.poll(() => says.textContent()).toBe("No event is skipped. Nobody got an error.");
   await slider.press("ArrowLeft");
   expect(await slider.inputValue()).toBe(String(Number(await slider.getAttribute("max")) - 1));
-  await page.context().close();
 });
 
 test("a cell of the table of anomalies plays that anomaly at that level", async () => {
@@ -210,7 +206,6 @@ test("a cell of the table of anomalies plays that anomaly at that level", async 
   const said = (await cell.textContent()) ?? "";
   expect(await race.locator("[data-part=fact]").textContent()).toContain(said.split(" of ")[0]);
   expect(await race.evaluate((it) => it.getBoundingClientRect().top)).toBeLessThan(900);
-  await page.context().close();
 });
 
 test("without scripts the clearest order stands there, finished, and nothing can be pressed", async () => {
@@ -220,7 +215,6 @@ test("without scripts the clearest order stands there, finished, and nothing can
   expect(await picture.locator(".too-late").isVisible()).toBe(true);
   expect(await picture.locator(".way.bad").count()).toBe(Number(committed.broken));
   expect(await page.locator("race-here").isVisible()).toBe(false);
-  await page.context().close();
 });
 
 test("nothing for axe to say of a played race, in either colours", async () => {
@@ -231,7 +225,6 @@ test("nothing for axe to say of a played race, in either colours", async () => {
   await raceIn(page, "last-ticket").does("go 0").press("Enter");
   await expect.poll(() => raceIn(page, "last-ticket").boxes.count()).toBe(1);
   expect(await objectionsInBothColours(page, { within: [".race"] })).toEqual([]);
-  await page.context().close();
 });
 
 test("no policy was violated, and no script failed", () => {

@@ -1,10 +1,11 @@
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { decodeManifest } from "@receipts/formats/manifest.ts";
-import type { BrowserContext, Locator, Page, Route } from "playwright-core";
-import { afterEach, beforeEach, describe, expect, test } from "vitest";
+import type { Locator, Page, Route } from "playwright-core";
+import { beforeEach, describe, expect, test } from "vitest";
 import { builtBytes } from "./built-site.ts";
 import { openedSite } from "./opened-site.ts";
+import { ownTab, sharedTab } from "./shared-tab.ts";
 
 const manifest = decodeManifest(readFileSync("deploy-manifest.json", "utf8"));
 /** One run of each command that is quick; for the ledger one, since each starts a database. */
@@ -17,17 +18,12 @@ const repeatable = tried.flatMap(
 const runPage = "en/runs/admission/escrow/";
 const workerScript = "**/_astro/solver.worker-*.js";
 
-const site = openedSite();
-let context: BrowserContext;
+const site = openedSite({ draws: false });
+const freshTab = sharedTab(site);
 let page: Page;
 
 beforeEach(async () => {
-  context = await site.browser.newContext();
-  page = await context.newPage();
-});
-
-afterEach(async () => {
-  await context.close();
+  page = await freshTab();
 });
 
 /** Presses the button of the first run on a page, by keyboard, and gives back what is announced. */
@@ -96,6 +92,7 @@ describe("a run repeated in the browser", () => {
 
 describe("a run repeated by something else", () => {
   test("with another word in the solver, the bytes differ, and it says where", async () => {
+    page = await ownTab(site);
     const applied = await alterScripts("**/_astro/*.js", (text) =>
       text.replaceAll("yichus.admission/1", "yichus.admission/9"),
     );
@@ -164,6 +161,7 @@ describe("a run that cannot be repeated", () => {
   });
 
   test("because no answer comes in time", async () => {
+    page = await ownTab(site);
     await page.clock.install();
     await page.route(workerScript, (route) =>
       route.fulfill({ contentType: "text/javascript", body: "onmessage = () => {}" }),

@@ -5,7 +5,7 @@ import { openedSite } from "./opened-site.ts";
 
 // Every kind of page where no script runs: nothing to press that does nothing, no chapter that is empty.
 
-const site = openedSite();
+const site = openedSite({ draws: false });
 let context: BrowserContext;
 let page: Page;
 

@@ -6,7 +6,7 @@ import { openedSite } from "./opened-site.ts";
 
 // What somebody sees who needs large letters: one page of each kind, loaded once.
 
-const site = openedSite();
+const site = openedSite({ draws: false, optimises: false });
 let page: Page;
 
 beforeAll(async () => {
@@ -27,12 +27,13 @@ describe.each(shown)("/%s", (path) => {
   beforeAll(async () => {
     await page.setViewportSize({ width: 1280, height: 900 });
     await page.goto(site.address(path));
+    await page.evaluate(fontsArrived);
   });
 
   // This one comes first: the others open what is folded.
   test("a receipt lies on nothing else, and is a line on a phone", async () => {
     expect(await page.evaluate(overlappingReceipts)).toEqual([]);
-    await page.setViewportSize({ width: 390, height: 844 });
+    await resize(390, 844);
     const heights = await page
       .locator(".prose > .receipt summary")
       .evaluateAll((found) => found.map((it) => it.getBoundingClientRect().height));
@@ -40,7 +41,7 @@ describe.each(shown)("/%s", (path) => {
   });
 
   test("a finger can hit every control", async () => {
-    await page.setViewportSize({ width: 360, height: 760 });
+    await resize(360, 760);
     expect(objections(await readWithAxe(page, { rules: ["target-size"] }))).toEqual([]);
   });
 
@@ -51,7 +52,7 @@ describe.each(shown)("/%s", (path) => {
     });
     const found: string[] = [];
     for (const { name, width, letters } of sizes) {
-      await page.setViewportSize({ width, height: 900 });
+      await resize(width, 900);
       await page.evaluate((size) => {
         document.documentElement.style.fontSize = size;
       }, letters);
@@ -60,6 +61,18 @@ describe.each(shown)("/%s", (path) => {
     expect(found).toEqual([]);
   });
 });
+
+/** Gives the window a size, and makes sure that the page is laid out for it. */
+async function resize(width: number, height: number): Promise<void> {
+  await page.setViewportSize({ width, height });
+  await expect.poll(() => page.evaluate(() => document.documentElement.offsetWidth)).toBe(width);
+}
+
+/** Lays the page out, which asks for its fonts, and waits for them. */
+async function fontsArrived(): Promise<void> {
+  document.body.getBoundingClientRect();
+  await document.fonts.ready;
+}
 
 /** Returns the receipts whose box shares a part of the page with that of a neighbour. */
 function overlappingReceipts(): readonly string[] {
