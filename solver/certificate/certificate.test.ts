@@ -25,6 +25,8 @@ test.for<readonly [string, readonly string[]]>([
   ["broken property", ["that the state starts with a property broken", handlers]],
   ["unclassified write", ["which handlers can write the state"]],
   ["no implementing write", ["which handlers can write the state", handlers]],
+  ["refused by a rule", ["that the rules of the domain refuse these operations", handlers]],
+  ["without handlers", []],
   ["two components", [...searched, handlers]],
   ["drift in reverse", [drifted, handlers]],
   ["drift in the witness", [...searched.slice(1), drifted, handlers]],

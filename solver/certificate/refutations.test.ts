@@ -154,6 +154,44 @@ test.for<readonly [string, string, unknown, string]>([
     [],
     '/components/0/candidates/0: it says null, and should say "t1"',
   ],
+  [
+    "refused by a rule",
+    "/operations/1/effects",
+    [{ key: "A", delta: "5" }],
+    '/operations/1/effects/0: it says {"key":"A","delta":"5"}, and should say null',
+  ],
+  [
+    "without handlers",
+    "/replay/status",
+    "verified",
+    '/replay/status: it says "verified", and should say "not run"',
+  ],
+  [
+    "drift of a given state",
+    "/replay/drift/expected",
+    "1",
+    '/replay/drift/expected: it says "1", and should say "50"',
+  ],
+  [
+    "drift to an unknown key",
+    "/replay/drift/expected",
+    "7",
+    '/replay/drift/expected: it says "7", and should say null',
+  ],
+  [
+    "drift of a given state",
+    "/operations/0",
+    {
+      id: "t1",
+      operation: "transfer",
+      input: {},
+      footprint: ["A", "B"],
+      effects: [],
+      verdict: "refused",
+      rule: "any",
+    },
+    '/operations/0/verdict: it says "refused", and should say "inconclusive"',
+  ],
 ])("%s, %s as %s", async ([name, pointer, value, said]) => {
   const changed = withValue(JSON.parse(await namedResult(name)), pointer, value);
   expect(certifiedText(certify(JSON.stringify(changed)))).toBe(`Refuted at ${said}.\n`);

@@ -1,5 +1,6 @@
 import {
   admitFiles,
+  answer,
   batchName,
   carriedName,
   domain,
@@ -9,9 +10,11 @@ import {
   miniLedger,
   parityLedger,
   spec,
+  stateName,
   withFile,
   withoutRule,
 } from "../admission/cases/demo.testing.ts";
+import { programOf } from "../declared/program-of.ts";
 
 /** Results of all kinds from the real `admit`. The certificate must accept them and reject tampered copies. */
 
@@ -119,6 +122,16 @@ function withCarried(files: Files, ages: readonly number[], waiting: string, fre
 const asking = (files: Files, text: string, also: string): Files =>
   withFile(files, batchName, JSON.stringify([...transfers(text), ...transfers(also, 9, "look")]));
 
+const withState = (files: Files): Files =>
+  withFile(files, stateName, "key,balance\nA,200\nB,60\nC,40\nX,7\nb,1\nz,0\n");
+
+/** Credits a key that no operation declares. */
+const creditsX = withEdits(escrow, [
+  handlers,
+  write,
+  write.replace("credited", 'credited.add_key("X", 1)'),
+]);
+
 type Options = Parameters<typeof admitFiles>[2];
 
 /** By name: sources and batch, and with which options. */
@@ -169,22 +182,27 @@ const asked: Readonly<Record<string, readonly [Files, Options?]>> = {
   "drift in reverse": [batch(withEdits(escrow, guarded(atLeast60)), "A>B:10 B>C:10")],
   "drift with debits first": [batch(withEdits(escrow, guarded(atLeast60)), "A>B:10 B>C:10 A>B:10")],
   "drift of a subset": [batch(withEdits(escrow, guarded(atMost75)), "A>B:10 B>C:10 A>B:10")],
-  "drift to an unknown key": [
-    batch(
-      withEdits(escrow, [handlers, write, write.replace("credited", 'credited.add_key("X", 1)')]),
-      "A>B:1",
-    ),
+  "drift to an unknown key": [batch(creditsX, "A>B:1")],
+  // Version 2.
+  "refused by a rule": [batch(miniLedger, "A>B:30 A>C:-5 A>Z:0 A>C:180")],
+  "of a given state": [batch(withState(escrow), "A>B:30 A>Z:1 B>C:100")],
+  "drift to a key that is not listed": [batch(withState(creditsX), "A>B:1")],
+  "drift of a given state": [
+    batch(withState(withEdits(escrow, guarded(atLeast60))), "A>B:10 B>C:10"),
   ],
 };
 
-export const resultNames: readonly string[] = Object.keys(asked);
+const declaredName = "without handlers";
+
+export const resultNames: readonly string[] = [...Object.keys(asked), declaredName];
 
 const made = new Map<string, Promise<string>>();
 
 /** Returns the text of a result of that name; made once. Throws when the sources or the batch are refused. */
 export function namedResult(name: string): Promise<string> {
   const [files = new Map(), options] = asked[name] ?? [];
-  const known = made.get(name) ?? resultFor(files, options);
+  const known =
+    made.get(name) ?? (name === declaredName ? declaredResult() : resultFor(files, options));
   made.set(name, known);
   return known;
 }
@@ -201,6 +219,26 @@ export function onesThen(count: number, last: string): string {
 
 async function resultFor(files: Files, options: Options = {}): Promise<string> {
   const { result, problems } = await admitFiles(files, "warn", options);
+  if (result === undefined) throw new Error(problems);
+  return result;
+}
+
+/** Returns the text of a result whose rules are declared as data. */
+async function declaredResult(): Promise<string> {
+  const rules = {
+    operations: { transfer: { takes: ["source"], adds: ["target"], amount: "amount" } },
+    limits: { floor: { atLeast: 0 } },
+  };
+  const source = await programOf({ path: "rules.json", text: JSON.stringify(rules) });
+  if (typeof source === "string") throw new Error(source);
+  const { result, problems } = await answer({
+    sources: [source],
+    isDeclared: true,
+    batch: { path: batchName, text: JSON.stringify(transfers("A>B:150 A>B:60")) },
+    state: { path: stateName, text: "key,balance\nA,200\nB,60\n" },
+    tables: () => import("../admission/tables.ts"),
+    options: { lints: "error", searchBound: 8 },
+  });
   if (result === undefined) throw new Error(problems);
   return result;
 }

@@ -1,4 +1,4 @@
-import { admissionSchema } from "@receipts/formats/admission.ts";
+import { anyAdmissionSchema } from "@receipts/formats/admission.ts";
 import { valueAt } from "@receipts/formats/json-pointer.ts";
 import { expect, test } from "vitest";
 import { type Certified, certify, certifyAdmission } from "./certificate.ts";
@@ -8,12 +8,14 @@ import { tamperings } from "./tamperings.testing.ts";
 
 /** What a sum cannot settle: the sentence that the certificate says so with, and the places it is about. */
 const open: readonly (readonly [string, RegExp])[] = [
-  ["that the files have these digests", /^\/(sources|batch|carried|mode|searchBound)\b/],
+  ["that the files have these digests", /^\/(sources|batch|carried|state|mode|searchBound)\b/],
   ["that the state starts with these keys", /^\/keys(\/\d+(\/(key|sumOf|initial|bounds)\b.*)?)?$/],
   [
     "that these operations came in this order",
     /^\/operations(\/\d+(\/(id|operation|input|footprint|effects)\b.*)?)?$/,
   ],
+  ["that the state starts with these keys", /^\/operations\/\d+\/about\/near\b/],
+  ["that the rules of the domain refuse", /^\/operations\/\d+\/rule$/],
   ["that each carried operation has this age", /^\/operations\/\d+\/age$/],
   ["that the sets of the price are as large as it says", /^\/price\//],
   [
@@ -52,7 +54,7 @@ const refused = new Set<string>();
 /** Returns undefined if the schema already rejects the document. */
 function certifiedOf(json: unknown, kind: string): Certified | undefined {
   if (refused.has(kind)) return undefined;
-  const read = admissionSchema.safeParse(json);
+  const read = anyAdmissionSchema.safeParse(json);
   if (read.success) return certifyAdmission(read.data);
   if (/: (null|taken out)$/.test(kind)) refused.add(kind);
   return undefined;

@@ -31,6 +31,9 @@ export const parityLedger = withFile(miniLedger, spec, demoFile("ledger_parity.s
 /** Operations that earlier batches left out; none, unless there is such a file. */
 export const carriedName = "carried.json";
 
+/** The balances to start from; those of the specification, unless there is such a file. */
+export const stateName = "state.csv";
+
 /** Replaces the first `from` in a file. Throws when there is none: the test would test nothing. */
 export function edited(files: Files, name: string, from: string, to: string): Files {
   const text = files.get(name) ?? "";
@@ -77,6 +80,9 @@ export function admitFiles(
     sources: sourcesOf(files),
     batch: source(batchName),
     ...(files.has(carriedName) ? { carried: source(carriedName) } : {}),
+    ...(files.has(stateName)
+      ? { state: source(stateName), tables: () => import("../tables.ts") }
+      : {}),
     options: { lints, searchBound: 8, ...options },
   });
 }
