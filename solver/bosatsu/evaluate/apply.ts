@@ -12,11 +12,16 @@ import {
   type Run,
 } from "./code.ts";
 import { isSafe } from "./int.ts";
-import { leafOf, operandOf, read, stepOf } from "./operand.ts";
+import { leafOf, operandOf, partOf, read, stepOf } from "./operand.ts";
 
 /** Returns code that calls a function of the program, or one that is not known before it runs. */
 export function applyCode(fn: Code, args: readonly Code[]): Code {
-  return { tag: "apply", parts: [fn, ...args], run: applyRun(fn, args.map(operandOf)) };
+  return {
+    tag: "apply",
+    fn: partOf(fn),
+    parts: args.map(partOf),
+    run: applyRun(fn, args.map(operandOf)),
+  };
 }
 
 /** Returns code in which the running function calls itself, reusing its captured values. */
@@ -27,7 +32,7 @@ export function applySelfCode(fn: Code, lambda: Lambda, args: readonly Code[]): 
     pass(inner, frame, captured);
     return lambda.enter(inner, captured);
   };
-  return { tag: "apply", parts: [fn, ...args], run };
+  return { tag: "apply", fn: partOf(fn), parts: args.map(partOf), run };
 }
 
 function applyRun(fn: Code, args: readonly Operand[]): Run {

@@ -1,11 +1,13 @@
-import { type Code, type Run, type Step, simpleDepth } from "./code.ts";
+import { type Code, type Run, type Step, simpleDepth, turnOf } from "./code.ts";
 import { operandOf, read } from "./operand.ts";
 
 /** Returns code that evaluates bindings in order, then the body. */
 export function blockCode(steps: readonly Step[], body: Code): Code {
   const run = blockRun(steps, body);
-  const depth = simpleDepth([body, ...steps.map(({ value }) => value)]);
-  return depth === undefined ? { tag: "block", steps, body, run } : { tag: "simple", run, depth };
+  const values = steps.map(({ value }) => value);
+  const depth = simpleDepth([body, ...values]);
+  if (depth !== undefined) return { tag: "simple", run, depth };
+  return { tag: "block", steps, body, turn: turnOf(values, [body]), run };
 }
 
 function blockRun(steps: readonly Step[], body: Code): Run {

@@ -13,7 +13,7 @@ import type { Constructor } from "./constructors.ts";
 import { dataOf, itemsOf, listOf } from "./data.ts";
 import { fusedRun } from "./fused.ts";
 import { add, compare, equalInt, subtract } from "./int.ts";
-import { comparisonOf, leafOf, operandOf, read } from "./operand.ts";
+import { comparisonOf, leafOf, operandOf, partOf, read } from "./operand.ts";
 
 /** Returns code that calls a host's function. */
 export function externalCode(fn: Fn, args: readonly Code[]): Code {
@@ -59,8 +59,16 @@ export function constructCode(
   args: readonly Code[],
 ): Code {
   const run = constructRun(index, args.map(operandOf));
-  const code = combineCode(args, (values) => [index, ...values], run);
+  const code = combineCode(args, (values) => construct(index, values), run);
   return siblings === 1 ? { ...code, fields: args } : code;
+}
+
+/** Returns data. Few fields are written out, since a spread is slow and leaves unused room. */
+function construct(index: number, fields: readonly Value[]): Value {
+  const a = fields[0];
+  const b = fields[1];
+  if (a === undefined || fields.length > 2) return [index, ...fields];
+  return b === undefined ? [index, a] : [index, a, b];
 }
 
 function constructRun(index: number, fields: readonly Operand[]): Run {
@@ -94,7 +102,7 @@ function constructRun(index: number, fields: readonly Operand[]): Run {
 /** Returns a constructor as a value: constant without fields, else a function of them. */
 export function constructorValue(index: number, arity: number): Value {
   if (arity === 0) return [index];
-  return (...fields) => [index, ...fields];
+  return (...fields) => construct(index, fields);
 }
 
 export type ListPart = { readonly splice: boolean; readonly code: Code };
@@ -141,7 +149,9 @@ export function againCode(lambda: Lambda, slots: readonly number[], parts: reado
     if (slot === undefined || isSlot(part, slot)) return [];
     return [{ slot, operand: operandOf(part) }];
   });
-  return { tag: "again", parts, slots, lambda, run: againRun(changed) };
+  const depth = simpleDepth(parts);
+  const turn = depth === undefined ? undefined : { lambda, depth };
+  return { tag: "again", parts: parts.map(partOf), slots, lambda, turn, run: againRun(changed) };
 }
 
 function isSlot(code: Code, slot: number): boolean {
@@ -192,5 +202,5 @@ function combineCode(
 ): Extract<Code, { tag: "simple" | "combine" }> {
   const depth = simpleDepth(parts);
   if (depth !== undefined) return { tag: "simple", run, depth };
-  return { tag: "combine", parts, combine, run };
+  return { tag: "combine", parts: parts.map(partOf), combine, run };
 }

@@ -24,35 +24,50 @@ export type Code =
       readonly depth?: number;
     } & Known)
   | { readonly tag: "global"; readonly cell: Cell; readonly run: Run }
-  /** `parts` are the function and its arguments. */
-  | { readonly tag: "apply"; readonly parts: readonly Code[]; readonly run: Run }
+  /** `parts` are the arguments. */
+  | { readonly tag: "apply"; readonly fn: Part; readonly parts: readonly Part[]; readonly run: Run }
   /** Puts values together without calling anything that was written in Bosatsu. */
   | ({
       readonly tag: "combine";
-      readonly parts: readonly Code[];
+      readonly parts: readonly Part[];
       readonly combine: (values: readonly Value[]) => Value;
       readonly run: Run;
     } & Known)
   /** A call of the function that is running, in tail position: new parameters, then from the top. */
   | {
       readonly tag: "again";
-      readonly parts: readonly Code[];
+      readonly parts: readonly Part[];
       readonly slots: readonly number[];
       readonly lambda: Lambda;
+      readonly turn: Turn | undefined;
       readonly run: Run;
     }
   | {
       readonly tag: "block";
       readonly steps: readonly Step[];
       readonly body: Code;
+      readonly turn: Turn | undefined;
       readonly run: Run;
     }
   | ({
       readonly tag: "match";
-      readonly scrutinee: Code;
+      readonly scrutinee: Part;
       readonly branches: readonly Branch[];
+      readonly turn: Turn | undefined;
       readonly run: Run;
     } & Known);
+
+/** Present on code that would be simple but for its `again`s: its `run` needs little stack too. */
+export type Turn = { readonly lambda: Lambda; readonly depth: number };
+
+/** Code inside other code, with what lets the machine have its value at once. */
+export type Part = {
+  readonly code: Code;
+  /** Present when the code is simple. */
+  readonly operand: Operand | undefined;
+  /** Present when the code is a top-level value, which may be known already. */
+  readonly cell: Cell | undefined;
+};
 
 /** Static facts about a value, which let a match branch without building it. */
 export type Known = {
@@ -118,7 +133,7 @@ export type Branch = {
   readonly match: Match;
   /** Present when a guard takes part in a search: `match` is then not used. */
   readonly search: Search | undefined;
-  readonly guard: Code | undefined;
+  readonly guard: Part | undefined;
   readonly body: Code;
 };
 
@@ -183,6 +198,20 @@ export function simpleDepth(parts: readonly Code[]): number | undefined {
     depth = Math.max(depth, (part.depth ?? 0) + 1);
   }
   return depth <= simpleDepthMax ? depth : undefined;
+}
+
+/** Returns the `Turn` of code that runs some of `first`, and then one of `last` in tail position. */
+export function turnOf(first: readonly Code[], last: readonly Code[]): Turn | undefined {
+  let depth = simpleDepth([...first, ...last.filter(({ tag }) => tag === "simple")]);
+  let lambda: Lambda | undefined;
+  for (const code of last) {
+    if (code.tag === "simple") continue;
+    const turn = "turn" in code ? code.turn : undefined;
+    if (turn === undefined || depth === undefined || turn.depth >= simpleDepthMax) return undefined;
+    depth = Math.max(depth, turn.depth + 1);
+    lambda = turn.lambda;
+  }
+  return lambda === undefined || depth === undefined ? undefined : { lambda, depth };
 }
 
 export function constantCode(value: Value): Code {

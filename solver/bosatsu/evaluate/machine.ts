@@ -1,24 +1,29 @@
 import type { Fn, PendingCall, Resumption, Value } from "../tree/value.ts";
 import { enterPrologue } from "./closure.ts";
 import {
+  again,
   asFn,
-  type Branch,
   type Captured,
   type Cell,
+  type Closure,
   type Code,
   type Frame,
   frameOf,
   isClosure,
+  type Lambda,
+  newFrame,
   nothingCaptured,
+  type Part,
 } from "./code.ts";
 import { EvaluationLimit } from "./limit.ts";
+import { read } from "./operand.ts";
 import { isResumable } from "./resumable.ts";
 
 // The fallback interpreter for code that overflows JavaScript's stack. It keeps an explicit stack and
-// eliminates tail calls, but is slower. `simple` code still runs directly.
+// eliminates tail calls, but is slower. `simple` code still runs directly, and a task is made only where
+// something has to wait.
 
 /** Evaluates a top-level value on the machine. */
-
 export function forceDeep(cell: Cell, tasksMax: number): Value {
   const machine = newMachine(tasksMax);
   force(machine, cell);
@@ -36,33 +41,31 @@ type Coded<Tag> = Extract<Code, { tag: Tag }>;
 /** A continuation: what to do with the value being computed. */
 type Task =
   | { readonly tag: "store"; readonly cell: Cell }
-  | PartsTask
-  | StepTask
-  | (Place<"match"> & { readonly tag: "scrutinee" })
-  | GuardTask
-  | { readonly tag: "host"; readonly resumption: Resumption };
+  | { readonly tag: "host"; readonly resumption: Resumption }
+  | WaitingCode;
 
-type Place<Tag> = {
-  readonly code: Coded<Tag>;
+type WaitingCode =
+  | Waiting<"callee", Coded<"apply">, undefined>
+  | Waiting<"part", Coded<"apply" | "combine" | "again">, Values>
+  | Waiting<"step", Coded<"block">, undefined>
+  | Waiting<"scrutinee", Coded<"match">, undefined>
+  | Waiting<"guard", Coded<"match">, Tried>;
+
+/** Code that waits for the value of its piece number `at`. All have one shape, which is quicker to read. */
+type Waiting<Tag, Of, Held> = {
+  readonly tag: Tag;
+  readonly code: Of;
   readonly frame: Frame;
   readonly captured: Captured;
+  readonly at: number;
+  readonly held: Held;
 };
 
-type PartsTask = Place<"apply" | "combine" | "again"> & {
-  readonly tag: "parts";
-  /** The values of the first parts. */
-  readonly done: Value[];
-};
+/** The values of the first parts, and the function that they are for. Of a closure they are the new frame. */
+type Values = { readonly fn: Fn | undefined; readonly values: Frame };
 
-type StepTask = Place<"block"> & { readonly tag: "step"; at: number };
-
-type GuardTask = Place<"match"> & {
-  readonly tag: "guard";
-  readonly value: Value;
-  at: number;
-  /** The last solution of a search. */
-  found: Value | undefined;
-};
+/** The value that is matched, and the last solution of a search in it. */
+type Tried = { readonly value: Value; readonly found: Value | undefined };
 
 /** Either about to run `next`, or, without one, holding the `value` that the last task waits for. */
 type Machine = {
@@ -120,57 +123,92 @@ function push(machine: Machine, task: Task): void {
 function enter(machine: Machine, code: Code): void {
   const { frame, captured } = machine;
   switch (code.tag) {
+    case "match":
+      if (code.turn !== undefined) endTurn(machine, code.turn.lambda, code.run(frame, captured));
+      else enterMatch(machine, code);
+      break;
+    case "apply":
+      enterApply(machine, code);
+      break;
     case "simple":
       give(machine, code.run(frame, captured));
+      break;
+    case "again":
+      if (code.turn !== undefined) endTurn(machine, code.lambda, code.run(frame, captured));
+      else parts(machine, code, 0, { fn: undefined, values: newFrame(code.parts.length) });
+      break;
+    case "combine":
+      parts(machine, code, 0, { fn: undefined, values: exactly(code.parts.length) });
+      break;
+    case "block":
+      if (code.turn !== undefined) endTurn(machine, code.turn.lambda, code.run(frame, captured));
+      else steps(machine, code, 0);
       break;
     case "global":
       force(machine, code.cell);
       break;
-    case "apply":
-    case "combine":
-    case "again":
-      parts(machine, { tag: "parts", code, frame, captured, done: [] });
-      break;
-    case "block":
-      steps(machine, { tag: "step", code, frame, captured, at: 0 });
-      break;
-    case "match":
-      if (code.scrutinee.tag === "simple") {
-        const value = code.scrutinee.run(frame, captured);
-        branch(machine, { tag: "guard", code, frame, captured, value, at: 0, found: undefined });
-      } else {
-        push(machine, { tag: "scrutinee", code, frame, captured });
-        goTo(machine, code.scrutinee, frame, captured);
-      }
-      break;
+  }
+}
+
+function enterMatch(machine: Machine, code: Coded<"match">): void {
+  const { frame, captured } = machine;
+  const value = atHand(code.scrutinee, frame, captured);
+  if (value !== undefined) {
+    branch(machine, code, 0, { value, found: undefined });
+  } else {
+    push(machine, { tag: "scrutinee", code, frame, captured, at: 0, held: undefined });
+    machine.next = code.scrutinee.code;
+  }
+}
+
+function enterApply(machine: Machine, code: Coded<"apply">): void {
+  const { frame, captured } = machine;
+  const fn = atHand(code.fn, frame, captured);
+  if (fn !== undefined) {
+    apply(machine, code, asFn(fn));
+  } else {
+    push(machine, { tag: "callee", code, frame, captured, at: 0, held: undefined });
+    machine.next = code.fn.code;
   }
 }
 
 function resume(machine: Machine, task: Task): void {
+  if (task.tag === "store") task.cell.value = machine.value;
+  else if (task.tag === "host") hostStep(machine, task, task.resumption.next(machine.value));
+  else resumeCode(machine, task);
+}
+
+function resumeCode(machine: Machine, task: WaitingCode): void {
   const { value } = machine;
+  machine.frame = task.frame;
+  machine.captured = task.captured;
   switch (task.tag) {
-    case "store":
-      task.cell.value = value;
+    case "part":
+      task.held.values[task.at] = value;
+      parts(machine, task.code, task.at + 1, task.held);
       break;
-    case "parts":
-      task.done.push(value);
-      parts(machine, task);
+    case "callee":
+      apply(machine, task.code, asFn(value));
       break;
     case "step":
-      fillStep(machine, task);
+      task.frame[pieceAt(task.code.steps, task.at).slot] = value;
+      steps(machine, task.code, task.at + 1);
       break;
-    case "scrutinee": {
-      const { code, frame, captured } = task;
-      branch(machine, { tag: "guard", code, frame, captured, value, at: 0, found: undefined });
+    case "scrutinee":
+      branch(machine, task.code, 0, { value, found: undefined });
+      break;
+    case "guard": {
+      const { body, search } = pieceAt(task.code.branches, task.at);
+      if (value === true) machine.next = body;
+      else branch(machine, task.code, search === undefined ? task.at + 1 : task.at, task.held);
       break;
     }
-    case "guard":
-      afterGuard(machine, task);
-      break;
-    case "host":
-      hostStep(machine, task, task.resumption.next(value));
-      break;
   }
+}
+
+/** Returns the value of a part that is simple or known already. */
+function atHand({ operand, cell }: Part, frame: Frame, captured: Captured): Value | undefined {
+  return operand === undefined ? cell?.value : read(operand, frame, captured);
 }
 
 function force(machine: Machine, cell: Cell): void {
@@ -185,17 +223,20 @@ function force(machine: Machine, cell: Cell): void {
 
 function call(machine: Machine, fn: Fn, args: readonly Value[]): void {
   if (isClosure(fn)) {
-    const { lambda, captured } = fn.closure;
-    lambda.step?.();
-    const frame = frameOf(lambda.frameSize, args);
-    enterPrologue(lambda, frame, captured);
-    goTo(machine, lambda.body, frame, captured);
+    enterClosure(machine, fn, frameOf(fn.closure.lambda.frameSize, args));
   } else if (isResumable(fn)) {
     const resumption = fn.start(...args);
     hostStep(machine, { tag: "host", resumption }, resumption.next());
   } else {
     give(machine, fn(...args));
   }
+}
+
+function enterClosure(machine: Machine, { closure }: Closure, frame: Frame): void {
+  const { lambda, captured } = closure;
+  lambda.step?.();
+  if (lambda.prologue.length > 0) enterPrologue(lambda, frame, captured);
+  goTo(machine, lambda.body, frame, captured);
 }
 
 /** Returns a native function's result, or makes the call that it waits for. */
@@ -208,106 +249,105 @@ function hostStep(machine: Machine, task: Task, step: IteratorResult<PendingCall
   }
 }
 
-/** Evaluates the remaining operands, then applies or combines them. */
-function parts(machine: Machine, task: PartsTask): void {
-  const { code, frame, captured, done } = task;
-  const deep = fillSimple(task);
-  if (deep !== undefined) {
-    push(machine, task);
-    goTo(machine, deep, frame, captured);
+function apply(machine: Machine, code: Coded<"apply">, fn: Fn): void {
+  const values = isClosure(fn) ? newFrame(fn.closure.lambda.frameSize) : exactly(code.parts.length);
+  parts(machine, code, 0, { fn, values });
+}
+
+/** Evaluates the parts from `from` on, then applies or combines them. */
+function parts(
+  machine: Machine,
+  code: Coded<"apply" | "combine" | "again">,
+  from: number,
+  held: Values,
+): void {
+  const { frame, captured } = machine;
+  const { fn, values } = held;
+  const all = code.parts;
+  for (let at = from; at < all.length; at += 1) {
+    const part = pieceAt(all, at);
+    const value = atHand(part, frame, captured);
+    if (value === undefined) {
+      push(machine, { tag: "part", code, frame, captured, at, held });
+      machine.next = part.code;
+      return;
+    }
+    values[at] = value;
+  }
+  if (fn !== undefined) {
+    if (isClosure(fn)) enterClosure(machine, fn, values);
+    else call(machine, fn, whole(values));
   } else if (code.tag === "combine") {
-    give(machine, code.combine(done));
+    give(machine, code.combine(whole(values)));
   } else if (code.tag === "again") {
-    code.lambda.step?.();
-    let at = 0;
-    for (const slot of code.slots) {
-      frame[slot] = done[at];
-      at += 1;
-    }
-    goTo(machine, code.lambda.body, frame, captured);
+    for (let at = 0; at < all.length; at += 1) frame[pieceAt(code.slots, at)] = values[at];
+    endTurn(machine, code.lambda, again);
+  }
+}
+
+/** Gives a function's result, or after `again` starts its body anew on the running frame. */
+function endTurn(machine: Machine, lambda: Lambda, result: Value): void {
+  if (result !== again) {
+    give(machine, result);
   } else {
-    const fn = done.shift();
-    if (fn === undefined) throw new Error("a call has no function");
-    call(machine, asFn(fn), done);
+    lambda.step?.();
+    machine.next = lambda.body;
   }
 }
 
-/** Evaluates operands that are simple or known already, and returns the first that is neither. */
-function fillSimple({ code, frame, captured, done }: PartsTask): Code | undefined {
-  for (let part = code.parts[done.length]; part; part = code.parts[done.length]) {
-    if (part.tag === "simple") done.push(part.run(frame, captured));
-    else if (part.tag === "global" && part.cell.value !== undefined) done.push(part.cell.value);
-    else return part;
-  }
-  return undefined;
-}
-
-function steps(machine: Machine, task: StepTask): void {
-  const { code, frame, captured } = task;
-  for (let step = code.steps[task.at]; step; step = code.steps[task.at]) {
-    if (step.value.tag !== "simple") {
-      push(machine, task);
-      goTo(machine, step.value, frame, captured);
+function steps(machine: Machine, code: Coded<"block">, from: number): void {
+  const { frame, captured } = machine;
+  for (let at = from; at < code.steps.length; at += 1) {
+    const { slot, value } = pieceAt(code.steps, at);
+    if (value.tag !== "simple") {
+      push(machine, { tag: "step", code, frame, captured, at, held: undefined });
+      machine.next = value;
       return;
     }
-    frame[step.slot] = step.value.run(frame, captured);
-    task.at += 1;
+    frame[slot] = value.run(frame, captured);
   }
-  goTo(machine, code.body, frame, captured);
+  machine.next = code.body;
 }
 
-function fillStep(machine: Machine, task: StepTask): void {
-  const step = task.code.steps[task.at];
-  if (step !== undefined) task.frame[step.slot] = machine.value;
-  task.at += 1;
-  steps(machine, task);
-}
-
-/** Tries the branches from `task.at` on, up to a guard that has to be run here. */
-function branch(machine: Machine, task: GuardTask): void {
-  const { frame, captured } = task;
-  for (;;) {
-    const { guard, body } = branchAt(task);
-    if (!fits(task)) {
-      task.at += 1;
-    } else if (guard !== undefined && guard.tag !== "simple") {
-      push(machine, task);
-      goTo(machine, guard, frame, captured);
+/** Tries the branches from `from` on, up to a guard that has to be run here. */
+function branch(machine: Machine, code: Coded<"match">, from: number, tried: Tried): void {
+  const { frame, captured } = machine;
+  const { value } = tried;
+  let { found } = tried;
+  // A checked match is total.
+  for (let at = from; ; ) {
+    const { match, search, guard, body } = pieceAt(code.branches, at);
+    if (search !== undefined) found = search(value, frame, found);
+    const fits = search === undefined ? match(value, frame) : found !== undefined;
+    const holds = fits && (guard === undefined || atHand(guard, frame, captured));
+    if (holds === true) {
+      machine.next = body;
       return;
-    } else if (guard === undefined || guard.run(frame, captured) === true) {
-      goTo(machine, body, frame, captured);
-      return;
-    } else {
-      passOver(task);
     }
+    if (holds === undefined) {
+      push(machine, { tag: "guard", code, frame, captured, at, held: { value, found } });
+      machine.next = guard?.code;
+      return;
+    }
+    // A pattern that is still searching may fit in one more way.
+    if (!fits || search === undefined) at += 1;
   }
 }
 
-function afterGuard(machine: Machine, task: GuardTask): void {
-  if (machine.value === true) {
-    goTo(machine, branchAt(task).body, task.frame, task.captured);
-  } else {
-    passOver(task);
-    branch(machine, task);
-  }
+/** Returns room for exactly `count` values: an array that grows takes room for seventeen. */
+function exactly(count: number): Frame {
+  if (count === 1) return [undefined];
+  if (count === 2) return [undefined, undefined];
+  return count === 3 ? [undefined, undefined, undefined] : [];
 }
 
-/** Tells whether the current branch's pattern matches, or matches in one more way. */
-function fits(task: GuardTask): boolean {
-  const { search, match } = branchAt(task);
-  if (search === undefined) return match(task.value, task.frame);
-  task.found = search(task.value, task.frame, task.found);
-  return task.found !== undefined;
+/** Returns what `exactly` made, once every place of it is filled. */
+function whole(values: Frame): readonly Value[] {
+  return values as readonly Value[];
 }
 
-/** Moves to the next branch after a failed guard, unless the pattern is still searching. */
-function passOver(task: GuardTask): void {
-  if (branchAt(task).search === undefined) task.at += 1;
-}
-
-function branchAt({ code, at }: GuardTask): Branch {
-  const found = code.branches[at];
-  // Cannot happen: a checked match is total.
-  if (found === undefined) throw new Error("no branch of a match takes its value");
-  return found;
+function pieceAt<Piece>(pieces: readonly Piece[], at: number): Piece {
+  const piece = pieces[at];
+  if (piece === undefined) throw new Error(`code of ${pieces.length} pieces has no piece ${at}`);
+  return piece;
 }

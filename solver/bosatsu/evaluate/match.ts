@@ -8,6 +8,7 @@ import {
   type Search,
   simpleDepth,
   type Test,
+  turnOf,
 } from "./code.ts";
 import {
   type Column,
@@ -21,7 +22,7 @@ import {
   withColumns,
 } from "./decision.ts";
 import { fillNode, type Orders, orderNode } from "./decision-node.ts";
-import { constantIn, knownOf, leafOf, operandOf, runOperand } from "./operand.ts";
+import { constantIn, knownOf, leafOf, operandOf, partOf, runOperand } from "./operand.ts";
 import { mapItems, matchOf, type Pattern } from "./pattern.ts";
 import { isSearch, listSearch } from "./pattern-list.ts";
 import { textSearch } from "./pattern-text.ts";
@@ -46,13 +47,18 @@ export function matchCode(
   const { operand, test } = treeOf(scrutinee, spread, { fresh, nodes: 0 });
   const { run } = operand;
   const known: Known = test === undefined ? {} : { test: { ...test, run } };
-  const parts = [
-    scrutinee,
-    ...branches.flatMap(({ guard, body }) => (guard ? [guard, body] : [body])),
-  ];
-  const depth = simpleDepth(parts);
+  const asked = [scrutinee, ...branches.flatMap(({ guard }) => guard ?? [])];
+  const bodies = branches.map(({ body }) => body);
+  const depth = simpleDepth([...asked, ...bodies]);
   if (depth !== undefined) return { tag: "simple", run, depth, ...known };
-  return { tag: "match", scrutinee, branches: spread.map(branchOf), run, ...known };
+  return {
+    tag: "match",
+    scrutinee: partOf(scrutinee),
+    branches: spread.map(branchOf),
+    turn: turnOf(asked, bodies),
+    run,
+    ...known,
+  };
 }
 
 function alternatives(branch: SourceBranch): readonly SourceBranch[] {
@@ -61,7 +67,12 @@ function alternatives(branch: SourceBranch): readonly SourceBranch[] {
 }
 
 function branchOf({ pattern, guard, body }: SourceBranch): Branch {
-  return { match: matchOf(pattern), search: guard && searchOf(pattern), guard, body };
+  return {
+    match: matchOf(pattern),
+    search: guard && searchOf(pattern),
+    guard: guard && partOf(guard),
+    body,
+  };
 }
 
 /** Returns a search if lengthening the pattern's first glob can give another match. */

@@ -8,6 +8,7 @@ import {
   type Known,
   type Leaf,
   type Operand,
+  type Part,
   type Run,
   type Sum,
   type Test,
@@ -54,25 +55,37 @@ export function stepOf({
   return { slot: sum.slot, by: sum.sign * sum.amount };
 }
 
-const bare = { index: 0, value: false, cell: undefined, sum: undefined } as const;
+/** Returns an operand. All are made here, so that they have one shape, which `read` depends on for its speed. */
+function made(kind: Operand["kind"], run: Run, from: Partial<Operand> = {}): Operand {
+  const { index = 0, value = false, cell, sum } = from;
+  return { kind, index, value, cell, sum, run };
+}
 
 export function operandOf(code: Code): Operand {
   const { run } = code;
   const leaf = leafOf(code);
   switch (leaf?.from) {
     case "slot":
-      return { ...bare, kind: fromSlot, index: leaf.index, run };
+      return made(fromSlot, run, leaf);
     case "captured":
-      return { ...bare, kind: fromCaptured, index: leaf.index, run };
+      return made(fromCaptured, run, leaf);
     case "constant":
-      return { ...bare, kind: fromConstant, value: leaf.value, run };
+      return made(fromConstant, run, leaf);
     case "cell":
-      return { ...bare, kind: fromCell, cell: leaf.cell, run };
+      return made(fromCell, run, leaf);
     case "sum":
-      return { ...bare, kind: fromSum, sum: leaf.sum, run };
+      return made(fromSum, run, leaf);
     default:
       return runOperand(run);
   }
+}
+
+export function partOf(code: Code): Part {
+  return {
+    code,
+    operand: code.tag === "simple" ? operandOf(code) : undefined,
+    cell: code.tag === "global" ? code.cell : undefined,
+  };
 }
 
 export function leafOf(code: Code): Leaf | undefined {
@@ -88,12 +101,12 @@ export function constantIn({ kind, value }: Operand): Value | undefined {
 }
 
 export function runOperand(run: Run): Operand {
-  return { ...bare, kind: fromRun, run };
+  return made(fromRun, run);
 }
 
 export function slotOperand(index: number): Operand {
   const run: Run = (frame) => filled(frame[index], index);
-  return { ...bare, kind: fromSlot, index, run };
+  return made(fromSlot, run, { index });
 }
 
 export function comparisonOf(left: Operand, right: Operand): Comparison {
