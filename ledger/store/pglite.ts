@@ -5,6 +5,7 @@ import type { Database, Session, SqlParameter } from "./database.ts";
 import { TRANSACTION_START } from "./database.ts";
 import { emptyCluster } from "./empty-cluster.ts";
 import { asIs, exactNumeric, exactRow } from "./exact-row.ts";
+import { type Statements, statementsOn } from "./pglite-statements.ts";
 
 /**
  * The engine's own parsers give a bigint column as number or BigInt by its size, and dates in the
@@ -48,6 +49,7 @@ export async function startPglite(from?: string | EngineFiles): Promise<PGlite> 
 
 export function databaseOn(engine: PGlite): Database {
   const roleFor = appRoles();
+  const statements = statementsOn(engine);
   return {
     transaction: (mode, work) =>
       engine.transaction(async (transaction) => {
@@ -56,6 +58,8 @@ export function databaseOn(engine: PGlite): Database {
           (await transaction.query<Record<string, unknown>>(sql)).rows;
         const role = await roleFor(mode, ask);
         if (role !== undefined) await transaction.exec(`set local role ${role}`);
+        if (mode !== "owner") return work(sessionOf(transaction, statements));
+        await statements.forget();
         return work(sessionOf(transaction));
       }),
     close: () => engine.close(),
@@ -82,10 +86,17 @@ function startFrom({ engine, bundle, image }: EngineFiles): PGliteOptions {
 
 type Transaction = Parameters<Parameters<PGlite["transaction"]>[0]>[0];
 
-function sessionOf(transaction: Transaction): Session {
+/** Wraps a transaction as a session. With `statements`, those that have parameters are prepared, as on a server. */
+function sessionOf(transaction: Transaction, statements?: Statements): Session {
   return {
-    query: async (sql: string, parameters: readonly SqlParameter[] = []) =>
-      (await transaction.query<Record<string, unknown>>(sql, [...parameters])).rows.map(exactRow),
+    query: async (sql: string, parameters: readonly SqlParameter[] = []) => {
+      // The engine itself refuses a query of a transaction that is over.
+      const rows =
+        statements === undefined || parameters.length === 0 || transaction.closed
+          ? (await transaction.query<Record<string, unknown>>(sql, [...parameters])).rows
+          : await statements.run(sql, parameters);
+      return rows.map(exactRow);
+    },
     script: async (sql: string) => {
       await transaction.exec(sql);
     },

@@ -17,6 +17,8 @@ export const SQL_STATE = {
   deadlock: "40P01",
   /** Among others: a prepared statement whose columns have changed. */
   stalePlan: "0A000",
+  /** A prepared statement is not there. */
+  noSuchStatement: "26000",
 } as const;
 
 /** Returns a database error's SQLSTATE, or undefined for any other error. */
