@@ -1,12 +1,10 @@
-import { afterAll, expect, test } from "vitest";
-import { installations, makeCluster } from "../scripts/servers/postgres.ts";
+import { expect, test } from "vitest";
+import { installations } from "../scripts/servers/postgres.ts";
 import type { FaultName } from "./faults/all.ts";
 import { runFault } from "./faults/run.ts";
 import { NotHere } from "./faults/stage.ts";
 
 const [installation] = await installations();
-const cluster = installation === undefined ? undefined : makeCluster(installation);
-afterAll(() => cluster?.remove());
 
 /** The same with more groups: `npm run simulate -- --faults all --seeds 100`. */
 test.for<[FaultName, number]>([
@@ -19,10 +17,10 @@ test.for<[FaultName, number]>([
 ])(
   "%s: nothing is lost or counts twice, in %i made-up groups",
   async ([name, groups], { skip }) => {
-    if (installation === undefined || cluster === undefined) return skip("no PostgreSQL here");
+    if (installation === undefined) return skip("no PostgreSQL here");
     const seeds = Array.from({ length: groups }, (_, index) => `seed ${index + 1}`);
     try {
-      const { struck, wrong } = await runFault({ installation, cluster }, name, seeds);
+      const { struck, wrong } = await runFault(installation, name, seeds);
       expect(wrong, `npm run simulate -- --faults ${name}`).toEqual([]);
       expect(struck).toBeGreaterThan(0);
     } catch (error) {

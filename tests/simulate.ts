@@ -1,7 +1,7 @@
 import { parseArgs } from "node:util";
 import { writeWhole } from "@receipts/disk/write.ts";
 import { encodeFaults } from "@receipts/formats/hard-use.ts";
-import { installations, makeCluster } from "../scripts/servers/postgres.ts";
+import { installations } from "../scripts/servers/postgres.ts";
 import { FAULTS } from "./faults/all.ts";
 import { type Outcome, runFault } from "./faults/run.ts";
 import { NotHere } from "./faults/stage.ts";
@@ -40,16 +40,14 @@ async function simulateAll(): Promise<number> {
       ? Array.from({ length: Number(values.seeds) }, (_, index) => `seed ${index + 1}`)
       : [`seed ${values.seed}`];
   const outcomes: Outcome[] = [];
-  const cluster = makeCluster(installation);
   for (const name of known) {
     try {
-      outcomes.push(await runFault({ installation, cluster }, name, seeds));
+      outcomes.push(await runFault(installation, name, seeds));
     } catch (error) {
       if (!(error instanceof NotHere)) throw error;
       say(`${name} left out: ${error.message}`, 0);
     }
   }
-  cluster.remove();
   return outcomes.length === 0
     ? complain("nothing of this can be tried here")
     : tell(installation.name, outcomes);

@@ -229,11 +229,17 @@ function runAs(options: Options, program: string, ...args: readonly string[]): v
   if (status !== 0) throw new Error(`${program}: ${stderr}${error ?? ""}`);
 }
 
-function unprivileged(): { readonly uid: number; readonly gid: number } | Record<string, never> {
+type User = { readonly uid: number; readonly gid: number };
+
+/** Asked for once: starting a program takes long in a process with much memory. */
+let nobody: User | undefined;
+
+function unprivileged(): User | Record<string, never> {
   if (process.getuid?.() !== 0) return {};
   const id = (flag: string) =>
     Number(spawnSync("id", [flag, "nobody"], { encoding: "utf8" }).stdout.trim());
-  return { uid: id("-u"), gid: id("-g") };
+  nobody ??= { uid: id("-u"), gid: id("-g") };
+  return nobody;
 }
 
 function ready(server: ReturnType<typeof spawn>): Promise<void> {

@@ -3,18 +3,18 @@ import { openPostgres } from "../../ledger/store/postgres.ts";
 import { retrying } from "../../ledger/store/retry.ts";
 import type { Fault } from "../../ledger/testing/fault.ts";
 import { disconnecting, stopping } from "../../ledger/testing/fault.ts";
-import { startServer } from "../../scripts/servers/postgres.ts";
+import { type Installation, startServer } from "../../scripts/servers/postgres.ts";
 import { cutConnection } from "./cut-connection.ts";
 import { fullDisk } from "./full-disk.ts";
 import { killedClient } from "./killed-client.ts";
 import { killedServer } from "./killed-server.ts";
-import type { Ground, Stage } from "./stage.ts";
+import type { Stage } from "./stage.ts";
 
 /** Faults of the clock and of the post need a server that nothing else happens to. */
 const onOneServer =
   (fault: () => Fault) =>
-  async ({ installation, cluster }: Ground): Promise<Stage> => {
-    const server = await startServer(installation, { cluster });
+  async (installation: Installation): Promise<Stage> => {
+    const server = await startServer(installation);
     const engine = retrying(await openPostgres(server.url()));
     return {
       engine,
@@ -67,7 +67,7 @@ export const FAULTS = {
   clock: { words: "the clock jumps", open: onOneServer(jumpingClock) },
   post: { words: "events come twice and in any order", open: onOneServer(badPost) },
 } as const satisfies Readonly<
-  Record<string, { readonly words: string; readonly open: (ground: Ground) => Promise<Stage> }>
+  Record<string, { readonly words: string; readonly open: (installation: Installation) => Promise<Stage> }>
 >;
 
 export type FaultName = keyof typeof FAULTS;

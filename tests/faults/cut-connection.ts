@@ -7,8 +7,8 @@ import { removeAfterUs } from "receipts/runs/left-behind.ts";
 import type { RandomBits } from "../../ledger/journal/uuidv7.ts";
 import { openPostgres } from "../../ledger/store/postgres.ts";
 import { retrying } from "../../ledger/store/retry.ts";
-import { startServer } from "../../scripts/servers/postgres.ts";
-import type { Ground, Stage } from "./stage.ts";
+import { type Installation, startServer } from "../../scripts/servers/postgres.ts";
+import type { Stage } from "./stage.ts";
 
 const SOCKET = ".s.PGSQL.5432";
 
@@ -16,8 +16,8 @@ const SOCKET = ".s.PGSQL.5432";
  * Cuts connections to a server, before a statement arrives or after it, so that the client cannot know its
  * outcome. COMMIT is cut like any other statement.
  */
-export async function cutConnection({ installation, cluster }: Ground): Promise<Stage> {
-  const server = await startServer(installation, { cluster });
+export async function cutConnection(installation: Installation): Promise<Stage> {
+  const server = await startServer(installation);
   const folder = mkdtempSync(join(tmpdir(), "evenly-line-"));
   removeAfterUs(folder);
   chmodSync(folder, 0o755);

@@ -6,9 +6,9 @@ import { removeAfterUs } from "receipts/runs/left-behind.ts";
 import { openPostgres } from "../../ledger/store/postgres.ts";
 import { retrying } from "../../ledger/store/retry.ts";
 import { struckBetween } from "../../ledger/testing/fault.ts";
-import type { Server } from "../../scripts/servers/postgres.ts";
+import type { Installation, Server } from "../../scripts/servers/postgres.ts";
 import { startServer } from "../../scripts/servers/postgres.ts";
-import type { Ground, Stage } from "./stage.ts";
+import type { Stage } from "./stage.ts";
 import { NotHere } from "./stage.ts";
 
 const MEBIBYTE = 2 ** 20;
@@ -20,7 +20,7 @@ const PATIENCE = 6;
  * Runs a server on a small disk that fills up between two statements, so that a statement or the server fails.
  * It frees the disk after a while and restarts the server if needed. Mounting needs root on Linux.
  */
-export async function fullDisk({ installation, cluster }: Ground): Promise<Stage> {
+export async function fullDisk(installation: Installation): Promise<Stage> {
   const disk = mkdtempSync(join(tmpdir(), "evenly-disk-"));
   removeAfterUs(disk);
   const owner = `uid=${process.getuid?.() ?? 0}`;
@@ -29,7 +29,6 @@ export async function fullDisk({ installation, cluster }: Ground): Promise<Stage
     throw new NotHere("a full disk takes a small one, and mounting it takes root on Linux");
   }
   const server = await startServer(installation, {
-    cluster,
     within: disk,
     settings: { fsync: "on", full_page_writes: "on", min_wal_size: "2MB", max_wal_size: "8MB" },
   });

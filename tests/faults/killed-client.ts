@@ -3,8 +3,8 @@ import { openPostgres } from "../../ledger/store/postgres.ts";
 import { retrying } from "../../ledger/store/retry.ts";
 import { textOf } from "../../ledger/store/row.ts";
 import type { Experience } from "../../ledger/testing/people.ts";
-import { startServer } from "../../scripts/servers/postgres.ts";
-import type { Ground, Stage } from "./stage.ts";
+import { type Installation, startServer } from "../../scripts/servers/postgres.ts";
+import type { Stage } from "./stage.ts";
 
 /** After so many the next client lives: each that dies gets a little further. */
 const KILLS_MAX = 5;
@@ -13,8 +13,8 @@ const KILLS_MAX = 5;
  * Clients in processes of their own, each killed (SIGKILL) between any two statements or right after a
  * COMMIT, before it could write down what it had done. The next one starts over.
  */
-export async function killedClient({ installation, cluster }: Ground): Promise<Stage> {
-  const server = await startServer(installation, { cluster });
+export async function killedClient(installation: Installation): Promise<Stage> {
+  const server = await startServer(installation);
   const engine = retrying(await openPostgres(server.url()));
   let struck = 0;
   return {

@@ -1,8 +1,8 @@
 import { openPostgres } from "../../ledger/store/postgres.ts";
 import { retrying } from "../../ledger/store/retry.ts";
 import { struckBetween } from "../../ledger/testing/fault.ts";
-import { startServer } from "../../scripts/servers/postgres.ts";
-import type { Ground, Stage } from "./stage.ts";
+import { type Installation, startServer } from "../../scripts/servers/postgres.ts";
+import type { Stage } from "./stage.ts";
 
 /** How often a server is killed for one group at most: each time it has to recover. */
 const KILLS_MAX = 3;
@@ -11,9 +11,8 @@ const KILLS_MAX = 3;
  * Kills a server (SIGKILL) between two statements of one client while others are busy, and right after an
  * acknowledged COMMIT. Commits are durable, so each acknowledged one must survive recovery.
  */
-export async function killedServer({ installation, cluster }: Ground): Promise<Stage> {
+export async function killedServer(installation: Installation): Promise<Stage> {
   const server = await startServer(installation, {
-    cluster,
     settings: { fsync: "on", full_page_writes: "on" },
   });
   const engine = retrying(await openPostgres(server.url()));

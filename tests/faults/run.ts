@@ -4,7 +4,7 @@ import type { SimulationResult } from "../../ledger/testing/simulate.ts";
 import { simulate } from "../../ledger/testing/simulate.ts";
 import type { FaultName } from "./all.ts";
 import { FAULTS } from "./all.ts";
-import type { Ground } from "./stage.ts";
+import type { Installation } from "../../scripts/servers/postgres.ts";
 
 /** What became of some groups that a fault befell. */
 export type Outcome = {
@@ -26,11 +26,11 @@ const PER_LEDGER = 15;
  * cause the fault. A failed seed gives the next a fresh ledger; an aborted one ends the run.
  */
 export async function runFault(
-  ground: Ground,
+  installation: Installation,
   name: FaultName,
   seeds: readonly string[],
 ): Promise<Outcome> {
-  const stage = await FAULTS[name].open(ground);
+  const stage = await FAULTS[name].open(installation);
   const ledgers = ledgersOn(() => stage.engine, "simulated");
   const sum = { events: 0, struck: 0, failed: 0, unheard: 0, untimely: 0 };
   const wrong: Outcome["wrong"][number][] = [];

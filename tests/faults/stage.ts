@@ -1,10 +1,6 @@
 import type { Database } from "../../ledger/store/database.ts";
 import type { Fault } from "../../ledger/testing/fault.ts";
 import type { peopleAtWork } from "../../ledger/testing/people.ts";
-import type { Cluster, Installation } from "../../scripts/servers/postgres.ts";
-
-/** What servers are started from. */
-export type Ground = { readonly installation: Installation; readonly cluster: Cluster };
 
 /** A server on which a fault can be made, and a way to it. */
 export type Stage = {
