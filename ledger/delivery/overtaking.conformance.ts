@@ -4,8 +4,8 @@ import { readStatus } from "../reads/status.ts";
 import type { Database, Session } from "../store/database.ts";
 import { retrying } from "../store/retry.ts";
 import { countOf, onlyRow } from "../store/row.ts";
-import type { Ledgers } from "../testing/fresh-ledger.ts";
 import { ledgersOn } from "../testing/fresh-ledger.ts";
+import { reusedLedgers } from "../testing/reused-ledgers.testing.ts";
 import { expense, GROUP, id, story, testStamps } from "../testing/story.ts";
 import { apply } from "./apply.ts";
 import { payloadText } from "./event.ts";
@@ -81,10 +81,9 @@ export function overtakingConformance(
 ): void {
   describe(`the order of transactions on ${name}`, () => {
     let engine: Database;
-    let ledgers: Ledgers;
+    const ledgers = reusedLedgers(ledgersOn(() => engine, "order"));
     beforeAll(async () => {
       engine = await open();
-      ledgers = ledgersOn(() => engine, "order");
     });
     afterEach(() => {
       for (const rollBack of held) rollBack();

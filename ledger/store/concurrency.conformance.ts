@@ -5,8 +5,8 @@ import { verifyLedger } from "../audit/verify.ts";
 import { apply } from "../delivery/apply.ts";
 import { deliver } from "../delivery/deliver.ts";
 import { record } from "../delivery/record.ts";
-import type { Ledgers } from "../testing/fresh-ledger.ts";
 import { ledgersOn } from "../testing/fresh-ledger.ts";
+import { reusedLedgers } from "../testing/reused-ledgers.testing.ts";
 import { expense, GROUP, id, story, testStamps } from "../testing/story.ts";
 import type { Database } from "./database.ts";
 import { textOf, wholeOf } from "./row.ts";
@@ -18,10 +18,9 @@ const tail = (index: number) => index.toString(16).padStart(4, "0");
 export function concurrencyConformance(name: string, open: () => Promise<Database>): void {
   describe(`many at once on ${name}`, () => {
     let engine: Database;
-    let ledgers: Ledgers;
+    const ledgers = reusedLedgers(ledgersOn(() => engine, "crowd"));
     beforeAll(async () => {
       engine = await open();
-      ledgers = ledgersOn(() => engine, "crowd");
     });
     afterAll(() => engine.close());
 

@@ -29,10 +29,13 @@ export type Ledgers = {
   readonly engine: () => Database;
   /** A new, migrated, empty ledger at each call. */
   readonly fresh: (migrations?: readonly Migration[]) => Promise<Database>;
+  /** The schema that fresh ledgers are copies of. It is there from the first of them on, and is never used. */
+  readonly sample: string;
 };
 
 /** `prefix` keeps two of these on one server apart. */
 export function ledgersOn(engine: () => Database, prefix = "ledger"): Ledgers {
+  const sample = `${prefix}_sample`;
   let count = 0;
   let making: Promise<(schema: string) => string> | undefined;
   const empty = async (schema: string) => {
@@ -49,15 +52,15 @@ export function ledgersOn(engine: () => Database, prefix = "ledger"): Ledgers {
     count += 1;
     const schema = `${prefix}_${count}`;
     if (migrations !== migrationSources) return migrated(schema, migrations);
-    making ??= migrated(`${prefix}_sample`, migrations).then((it) =>
-      likeSample(it, `${prefix}_sample`),
+    making ??= migrated(sample, migrations).then((it) =>
+      likeSample(it, sample),
     );
     const likeIt = await making;
     const ledger = await empty(schema);
     await ledger.transaction("owner", (session) => session.script(likeIt(schema)));
     return ledger;
   };
-  return { engine, fresh };
+  return { engine, fresh, sample };
 }
 
 /** Returns a builder of SQL that copies an unused ledger into a schema, in half the time of migrating. */

@@ -1,6 +1,5 @@
 import { afterEach, beforeEach } from "vitest";
 import type { Database } from "../store/database.ts";
-import { onlyRow, textOf } from "../store/row.ts";
 import type { Ledgers } from "./fresh-ledger.ts";
 
 /**
@@ -8,10 +7,9 @@ import type { Ledgers } from "./fresh-ledger.ts";
  * A ledger is not reused if its test failed or may have changed its schema, or if `beforeAll` made it.
  * Registers hooks in the current suite.
  */
-export function reusedLedgers({ engine, fresh }: Ledgers): Ledgers {
+export function reusedLedgers({ engine, fresh, sample }: Ledgers): Ledgers {
   const spare: Database[] = [];
   let lent: Set<Database> | undefined;
-  let pristine: Promise<string> | undefined;
   beforeEach(() => {
     lent = new Set();
   });
@@ -22,13 +20,12 @@ export function reusedLedgers({ engine, fresh }: Ledgers): Ledgers {
   const take = async () => {
     const ledger = spare.pop();
     if (ledger === undefined) return fresh();
-    pristine ??= fresh().then(schemaOf);
-    const script = resetTo(await pristine);
-    await ledger.transaction("owner", (session) => session.script(script));
+    await ledger.transaction("owner", (session) => session.script(resetTo(sample)));
     return ledger;
   };
   return {
     engine,
+    sample,
     fresh: async (migrations) => {
       if (migrations !== undefined) return fresh(migrations);
       const ledger = await take();
@@ -36,13 +33,6 @@ export function reusedLedgers({ engine, fresh }: Ledgers): Ledgers {
       return watched(ledger, () => lent?.delete(ledger));
     },
   };
-}
-
-async function schemaOf(ledger: Database): Promise<string> {
-  const rows = await ledger.transaction("owner", (session) =>
-    session.query("select current_schema()::text as name"),
-  );
-  return textOf(onlyRow(rows), "name");
 }
 
 /** Matches SQL whose effect `resetTo` may not undo. */

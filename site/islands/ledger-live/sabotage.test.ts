@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import { openPglite } from "evenly/store/pglite.ts";
 import { ledgersOn } from "evenly/testing/fresh-ledger.ts";
+import { reusedLedgers } from "evenly/testing/reused-ledgers.testing.ts";
 import { ledgerOn } from "evenly/worker.ts";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import type { Database } from "../../../ledger/store/database.ts";
@@ -9,7 +10,7 @@ import { sabotageNames, sabotages, tamperingStatements, tamperings } from "./sab
 const events = readFileSync("content/demos/ledger/kyoto/events.json", "utf8");
 
 let engine: Database;
-const ledgers = ledgersOn(() => engine, "broken");
+const ledgers = reusedLedgers(ledgersOn(() => engine, "broken"));
 beforeAll(async () => {
   engine = await openPglite();
 });
