@@ -17,6 +17,12 @@ export type Statements = {
 /** `types` are the engine's numbers for the types of the parameters. */
 type Prepared = { readonly name: string; readonly types: readonly number[] };
 
+/**
+ * After so many runs all statements are planned anew. Nothing analyzes the engine's tables, so nothing else
+ * would replace a plan that was made while they were small.
+ */
+const runsMax = 1000;
+
 const { serialize } = protocol;
 const ofEngines = new WeakMap<PGlite, Statements>();
 
@@ -29,12 +35,16 @@ export function statementsOn(engine: PGlite): Statements {
 
 function noStatements(engine: PGlite): Statements {
   const known = new Map<string, Prepared>();
+  let runs = 0;
   const forget = async () => {
     const closings = [...known.values()].map(({ name }) => serialize.close({ type: "S", name }));
     known.clear();
+    runs = 0;
     if (closings.length > 0) await send(engine, closings);
   };
   const run: Statements["run"] = async (sql, parameters) => {
+    if (runs === runsMax) await forget();
+    runs += 1;
     const prepared = known.get(sql) ?? (await prepare(engine, `evenly_${known.size}`, sql));
     known.set(sql, prepared);
     try {

@@ -1,15 +1,45 @@
-import { expect, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { storeConformance } from "../testing/store.conformance.ts";
-import { ENGINE_VERSION } from "./database.ts";
+import { type Database, ENGINE_VERSION } from "./database.ts";
 import { openPglite } from "./pglite.ts";
+import { SQL_STATE } from "./sql-state.ts";
 
 storeConformance("PGlite in memory", () => openPglite());
 
-test("the engine is of the version whose folders it is said to read", async () => {
-  const engine = await openPglite();
-  const [row] = await engine.transaction("owner", (session) =>
-    session.query("show server_version"),
-  );
-  expect(row?.["server_version"]).toMatch(new RegExp(`^${ENGINE_VERSION}\\.`));
-  await engine.close();
+describe("an engine of its own", () => {
+  let engine: Database;
+  const asOwner = (sql: string) => engine.transaction("owner", (session) => session.script(sql));
+  const read = () =>
+    engine.transaction("snapshot", (session) => session.query("select * from t where a = $1", [1]));
+  beforeAll(async () => {
+    engine = await openPglite();
+    await asOwner(`create role ledger_app; create table t as select 1 as a;
+      grant select on t to ledger_app`);
+  });
+  afterAll(() => engine.close());
+
+  test("the engine is of the version whose folders it is said to read", async () => {
+    const [row] = await engine.transaction("owner", (session) =>
+      session.query("show server_version"),
+    );
+    expect(row?.["server_version"]).toMatch(new RegExp(`^${ENGINE_VERSION}\\.`));
+  });
+
+  test("a prepared statement sees the column that the owner adds", async () => {
+    expect(await read()).toEqual([{ a: 1 }]);
+    await asOwner("alter table t add b integer default 2");
+    expect(await read()).toEqual([{ a: 1, b: 2 }]);
+  });
+
+  test("statements that somebody drops are prepared again", async () => {
+    await read();
+    await engine.transaction("append", (session) => session.script("deallocate all"));
+    await expect(read()).rejects.toMatchObject({ code: SQL_STATE.noSuchStatement });
+    expect(await read()).toHaveLength(1);
+  });
+
+  test("a session runs nothing once its transaction is over", async () => {
+    const session = await engine.transaction("append", async (own) => own);
+    await expect(session.query("select $1::integer", [1])).rejects.toThrow("closed");
+  });
 });
