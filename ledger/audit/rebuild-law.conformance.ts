@@ -23,47 +23,57 @@ import { rebuildBalances } from "./rebuild.ts";
 import { verifyLedger } from "./verify.ts";
 
 /** The live table and the rebuilt one are equal, whatever happened before. */
-export function rebuildLawConformance({ fresh }: Ledgers): void {
+export function rebuildLawConformance({ withFresh }: Ledgers): void {
   test("law: after any events the live table is the rebuilt one, row by row, and says what stands", async () => {
     await fc.assert(
-      fc.asyncProperty(steps, fc.array(fc.nat(), { maxLength: 4 }), async (taken, damage) => {
-        const ledger = await fresh();
-        const { events, standing } = eventsOf(taken);
-        const outcome = await apply(ledger, story(...events), { live: testStamps("law") });
-        expect(outcome.ok && outcome.value.filter(({ tag }) => tag !== "applied")).toEqual([]);
+      fc.asyncProperty(steps, fc.array(fc.nat(), { maxLength: 4 }), (taken, damage) =>
+        withFresh(async (ledger) => {
+          const { events, standing } = eventsOf(taken);
+          const outcome = await apply(ledger, story(...events), { live: testStamps("law") });
+          expect(outcome.ok && outcome.value.filter(({ tag }) => tag !== "applied")).toEqual([]);
 
-        const live = await rowsOf(ledger);
-        const balances = live.map((row): [string, unknown] => [
-          `${String(row["member_id"])} ${String(row["currency"])}`,
-          row["amount_minor"],
-        ]);
-        expect(new Map(balances.filter(([, amount]) => amount !== 0n).sort())).toEqual(
-          sums(standing),
-        );
-        expect(findingCount(await verifyLedger(ledger))).toBe(0);
-        expect((await rebuildBalances(ledger)).changed).toEqual([]);
-
-        await ledger.transaction("owner", async (session) => {
-          for (const hit of damage) {
-            const row = live[hit % Math.max(1, live.length)];
-            if (row === undefined) continue;
-            await session.query(
-              hit % 2 === 0
-                ? "delete from balances where member_id = $1::uuid and currency = $2"
-                : "update balances set amount_minor = amount_minor + 1 where member_id = $1::uuid and currency = $2",
-              [String(row["member_id"]), String(row["currency"])],
-            );
-          }
-          await session.query(
-            "insert into balances values ($1::uuid, $2::uuid, 'USD', 0, $2::uuid)",
-            [id("91"), id("92")],
+          const live = await rowsOf(ledger);
+          const balances = live.map((row): [string, unknown] => [
+            `${String(row["member_id"])} ${String(row["currency"])}`,
+            row["amount_minor"],
+          ]);
+          expect(new Map(balances.filter(([, amount]) => amount !== 0n).sort())).toEqual(
+            sums(standing),
           );
-        });
-        await rebuildBalances(ledger);
-        expect(await rowsOf(ledger)).toEqual(live);
-      }),
+          expect(findingCount(await verifyLedger(ledger))).toBe(0);
+          expect((await rebuildBalances(ledger)).changed).toEqual([]);
+
+          await harm(ledger, live, damage);
+          await rebuildBalances(ledger);
+          expect(await rowsOf(ledger)).toEqual(live);
+        }),
+      ),
       { numRuns: 8 },
     );
+  });
+}
+
+/** Deletes or changes the balances that `damage` picks, and adds one out of nowhere. */
+async function harm(
+  ledger: Database,
+  live: readonly Row[],
+  damage: readonly number[],
+): Promise<void> {
+  await ledger.transaction("owner", async (session) => {
+    for (const hit of damage) {
+      const row = live[hit % Math.max(1, live.length)];
+      if (row === undefined) continue;
+      await session.query(
+        hit % 2 === 0
+          ? "delete from balances where member_id = $1::uuid and currency = $2"
+          : "update balances set amount_minor = amount_minor + 1 where member_id = $1::uuid and currency = $2",
+        [String(row["member_id"]), String(row["currency"])],
+      );
+    }
+    await session.query("insert into balances values ($1::uuid, $2::uuid, 'USD', 0, $2::uuid)", [
+      id("91"),
+      id("92"),
+    ]);
   });
 }
 

@@ -29,6 +29,8 @@ export type Ledgers = {
   readonly engine: () => Database;
   /** A new, migrated, empty ledger at each call. */
   readonly fresh: (migrations?: readonly Migration[]) => Promise<Database>;
+  /** Runs `work` on a fresh ledger, which it must not keep. */
+  readonly withFresh: (work: (ledger: Database) => Promise<void>) => Promise<void>;
   /** The schema that fresh ledgers are copies of. It is there from the first of them on, and is never used. */
   readonly sample: string;
 };
@@ -52,15 +54,13 @@ export function ledgersOn(engine: () => Database, prefix = "ledger"): Ledgers {
     count += 1;
     const schema = `${prefix}_${count}`;
     if (migrations !== migrationSources) return migrated(schema, migrations);
-    making ??= migrated(sample, migrations).then((it) =>
-      likeSample(it, sample),
-    );
+    making ??= migrated(sample, migrations).then((it) => likeSample(it, sample));
     const likeIt = await making;
     const ledger = await empty(schema);
     await ledger.transaction("owner", (session) => session.script(likeIt(schema)));
     return ledger;
   };
-  return { engine, fresh, sample };
+  return { engine, fresh, withFresh: async (work) => work(await fresh()), sample };
 }
 
 /** Returns a builder of SQL that copies an unused ledger into a schema, in half the time of migrating. */

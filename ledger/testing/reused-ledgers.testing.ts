@@ -23,14 +23,19 @@ export function reusedLedgers({ engine, fresh, sample }: Ledgers): Ledgers {
     await ledger.transaction("owner", (session) => session.script(resetTo(sample)));
     return ledger;
   };
+  const lend = (ledger: Database) => {
+    lent?.add(ledger);
+    return watched(ledger, () => lent?.delete(ledger));
+  };
   return {
     engine,
     sample,
-    fresh: async (migrations) => {
-      if (migrations !== undefined) return fresh(migrations);
+    fresh: async (migrations) =>
+      migrations === undefined ? lend(await take()) : fresh(migrations),
+    withFresh: async (work) => {
       const ledger = await take();
-      lent?.add(ledger);
-      return watched(ledger, () => lent?.delete(ledger));
+      await work(lend(ledger));
+      if (lent?.delete(ledger)) spare.push(ledger);
     },
   };
 }
@@ -64,11 +69,13 @@ function resetTo(pristine: string): string {
     declare
       it record;
       is_used boolean;
+      guard text := pg_get_functiondef('refuse_change'::regproc);
     begin
+      -- To disable its triggers instead would make every connection plan its statements anew.
+      create or replace function refuse_change() returns trigger language plpgsql as 'begin return null; end';
       for it in
-        select c.relname, t.tgname
+        select c.relname
         from pg_class as c
-        left join pg_trigger as t on t.tgrelid = c.oid and t.tgname = c.relname || '_append_only'
         where c.relnamespace = (select current_schema()::regnamespace) and c.relkind = 'r'
           and pg_relation_size(c.oid) > 0
       loop
@@ -77,11 +84,9 @@ function resetTo(pristine: string): string {
           it.relname
         ) into is_used;
         continue when not is_used;
-        if it.tgname is not null then
-          execute format('alter table %I disable trigger %I', it.relname, it.tgname);
-        end if;
         execute format('delete from %1$I; insert into %1$I table ${pristine}.%1$I', it.relname);
       end loop;
+      execute guard;
       for it in
         select c.relname, t.tgname, case t.tgenabled when 'A' then 'always' end as mode
         from pg_class as c
