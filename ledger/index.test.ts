@@ -42,7 +42,11 @@ test("the example of PACKAGE.md has no type that is wrong, and prints what is sa
     "--ignoreConfig --checkers 1 --noEmit --strict --module nodenext --target es2024 --types node --skipLibCheck --allowImportingTsExtensions --resolveJsonModule";
   const checked = run("node_modules/typescript-native/bin/tsc", ...flags.split(" "), example);
   expect(checked.stdout).toBe("");
-  const { stdout, stderr } = run("--liftoff-only", "--import=./tests/with-empty-cluster.ts", example);
+  const { stdout, stderr } = run(
+    "--liftoff-only",
+    "--import=./tests/with-empty-cluster.ts",
+    example,
+  );
   expect(stderr).toBe("");
   const said = stdout.trimEnd().split("\n");
   expect(said.sort()).toEqual(["Ann 6.25 EUR", "Bea -6.25 EUR"]);

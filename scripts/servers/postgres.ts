@@ -1,9 +1,11 @@
 import type { ChildProcess, StdioOptions } from "node:child_process";
 import { spawn, spawnSync } from "node:child_process";
 import {
+  accessSync,
   chmodSync,
   chownSync,
   closeSync,
+  constants,
   existsSync,
   mkdirSync,
   mkdtempSync,
@@ -11,6 +13,7 @@ import {
   readdirSync,
   readFileSync,
   rmSync,
+  statfsSync,
 } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -92,7 +95,7 @@ export type ServerOptions = {
    * that start so have the same system identifier.
    */
   readonly cluster?: Cluster;
-  /** A folder for the server's own, which its user can reach; the system's for temporary files else. */
+  /** A folder for the server's own, which its user can reach; else one for temporary files. */
   readonly within?: string;
 };
 
@@ -104,7 +107,9 @@ export async function startServer(
   installation: Installation,
   { settings = {}, cluster, within }: ServerOptions = {},
 ): Promise<Server> {
-  const { folder, options } = ownFolder(within);
+  const { folder, options } = ownFolder(
+    within ?? (settings["fsync"] === "on" ? tmpdir() : quickest()),
+  );
   const data = join(folder, "data");
   if (cluster === undefined) unpackKept(installation, data, options);
   else runAs(options, "cp", "-R", cluster.data, data);
@@ -154,6 +159,25 @@ export async function startServer(
       remove();
     },
   };
+}
+
+/** How many bytes must be free in memory for servers to keep their files there. */
+const roomMin = 2 ** 31;
+
+/**
+ * Returns a folder for files that need not last: in memory, where Linux has room and nobody has named another.
+ * A server makes and removes thousands of them.
+ */
+function quickest(): string {
+  const memory = "/dev/shm";
+  if (process.env["TMPDIR"] !== undefined) return tmpdir();
+  try {
+    accessSync(memory, constants.W_OK);
+    const { bavail, bsize } = statfsSync(memory);
+    return bavail * bsize >= roomMin ? memory : tmpdir();
+  } catch {
+    return tmpdir();
+  }
 }
 
 /** Lays out the kept cluster in a new folder, as the user of these options. */

@@ -67,7 +67,10 @@ export const FAULTS = {
   clock: { words: "the clock jumps", open: onOneServer(jumpingClock) },
   post: { words: "events come twice and in any order", open: onOneServer(badPost) },
 } as const satisfies Readonly<
-  Record<string, { readonly words: string; readonly open: (installation: Installation) => Promise<Stage> }>
+  Record<
+    string,
+    { readonly words: string; readonly open: (installation: Installation) => Promise<Stage> }
+  >
 >;
 
 export type FaultName = keyof typeof FAULTS;
