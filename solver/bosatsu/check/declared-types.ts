@@ -4,6 +4,7 @@ import type {
   ResolvedPackage,
   TypeDeclaration,
 } from "../tree/core.ts";
+import { onceFor } from "../tree/once-for.ts";
 import { substitute } from "../tree/substitute.ts";
 import type { BoundVariable, Type } from "../tree/type.ts";
 import { argumentsByName, unapply } from "../tree/type.ts";
@@ -22,21 +23,25 @@ type DeclaredConstructor = {
 
 /** Joins the declarations of packages; a type of a package not among them is unknown. */
 export function declaredTypes(packages: Iterable<ResolvedPackage>): DeclaredTypes {
-  const types = new Map<string, TypeDeclaration>();
-  const constructors = new Map<string, DeclaredConstructor>();
-  for (const { types: declared } of packages) {
-    for (const type of declared) {
-      types.set(qualified(type.package, type.name), type);
-      for (const variant of constructorsOf(type) ?? []) {
-        constructors.set(qualified(type.package, variant.name), { type, variant });
-      }
-    }
-  }
+  const declared = new Map([...packages].map(({ name, types }) => [name, byName(types)]));
   return {
-    type: (packageName, name) => types.get(qualified(packageName, name)),
-    constructor: (ref) => constructors.get(qualified(ref.package, ref.name)),
+    type: (packageName, name) => declared.get(packageName)?.types.get(name),
+    constructor: (ref) => declared.get(ref.package)?.constructors.get(ref.name),
   };
 }
+
+/** Returns the declarations of one package by their names. */
+const byName = onceFor((declared: readonly TypeDeclaration[]) => {
+  const types = new Map<string, TypeDeclaration>();
+  const constructors = new Map<string, DeclaredConstructor>();
+  for (const type of declared) {
+    types.set(type.name, type);
+    for (const variant of constructorsOf(type) ?? []) {
+      constructors.set(variant.name, { type, variant });
+    }
+  }
+  return { types, constructors };
+});
 
 export function constructorsOf(
   type: TypeDeclaration | undefined,

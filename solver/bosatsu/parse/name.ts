@@ -5,6 +5,8 @@ import { operatorAt } from "./operator.ts";
 import { readBackticked } from "./string.ts";
 
 const reserved: ReadonlySet<string> = new Set(reservedWords);
+const lower = /[a-z][_a-zA-Z0-9]*/y;
+const upper = /[A-Z][_a-zA-Z0-9]*/y;
 
 export function isKeywordAt(text: string, at: number): boolean {
   const word = lowerAt(text, at);
@@ -12,16 +14,16 @@ export function isKeywordAt(text: string, at: number): boolean {
 }
 
 export function lowerAt(text: string, at: number): string | undefined {
-  return wordAt(/[a-z][_a-zA-Z0-9]*/y, text, at);
+  return wordAt(lower, text, at);
 }
 
 export function upperAt(text: string, at: number): string | undefined {
-  return wordAt(/[A-Z][_a-zA-Z0-9]*/y, text, at);
+  return wordAt(upper, text, at);
 }
 
 function wordAt(word: RegExp, text: string, at: number): string | undefined {
   word.lastIndex = at;
-  return word.exec(text)?.[0];
+  return word.test(text) ? text.slice(at, word.lastIndex) : undefined;
 }
 
 /** Returns where the name of a value that begins here ends, or -1. A backticked one must be closed. */

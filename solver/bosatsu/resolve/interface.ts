@@ -1,4 +1,5 @@
 import type { ConstructorDeclaration, ResolvedPackage, TypeDeclaration } from "../tree/core.ts";
+import { onceFor } from "../tree/once-for.ts";
 
 /** A package's exports, by name. */
 export type Interface = {
@@ -11,7 +12,9 @@ export type Interface = {
   >;
 };
 
-export function interfaceOf({ exports, types: declared }: ResolvedPackage): Interface {
+export const interfaceOf = onceFor(exportsOf);
+
+function exportsOf({ exports, types: declared }: ResolvedPackage): Interface {
   const byName = new Map(declared.map((type) => [type.name, type] as const));
   const values = new Map<string, string>();
   const types = new Map<string, TypeDeclaration>();

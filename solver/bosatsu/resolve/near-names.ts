@@ -40,13 +40,19 @@ function byUnits(left: { readonly candidate: string }, right: { readonly candida
 export function editDistance(left: string, right: string, limit: number): number {
   if (Math.abs(left.length - right.length) > limit) return Number.POSITIVE_INFINITY;
   let beforeLast: readonly number[] = [];
-  let last: readonly number[] = Array.from({ length: right.length + 1 }, (_, index) => index);
+  let last = firstRow(right);
   for (let row = 1; row <= left.length; row += 1) {
     const next = distanceRow(left, right, row, { last, beforeLast });
     beforeLast = last;
     last = next;
   }
   return at(last, right.length);
+}
+
+function firstRow(right: string): readonly number[] {
+  const row: number[] = [];
+  for (let column = 0; column <= right.length; column += 1) row.push(column);
+  return row;
 }
 
 function distanceRow(
@@ -63,9 +69,12 @@ function distanceRow(
       at(next, column - 1) + 1,
       at(above.last, column - 1) + (same ? 0 : 1),
     );
-    const swapped = left[row - 1] === right[column - 2] && left[row - 2] === right[column - 1];
-    if (row > 1 && column > 1 && swapped)
-      best = Math.min(best, at(above.beforeLast, column - 2) + 1);
+    const swapped =
+      row > 1 &&
+      column > 1 &&
+      left[row - 1] === right[column - 2] &&
+      left[row - 2] === right[column - 1];
+    if (swapped) best = Math.min(best, at(above.beforeLast, column - 2) + 1);
     next.push(best);
   }
   return next;

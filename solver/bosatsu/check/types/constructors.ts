@@ -1,5 +1,6 @@
 import type { KindedType } from "../../tree/checked.ts";
 import type { ConstructorDeclaration, ConstructorRef } from "../../tree/core.ts";
+import { onceFor } from "../../tree/once-for.ts";
 import type { BoundVariable, Type } from "../../tree/type.ts";
 import { applyType, constant, functionType, quantify, star, unitType } from "../../tree/type.ts";
 import type { ConstructorSignature } from "./inference.ts";
@@ -12,14 +13,13 @@ type TypesOf = (packageName: string) => ReadonlyMap<string, KindedType> | undefi
 export function constructorSignatures(
   typesOf: TypesOf,
 ): (ref: ConstructorRef) => ConstructorSignature {
-  const byPackage = new Map<string, ReadonlyMap<string, ConstructorSignature>>();
   return (ref) => {
-    const known = byPackage.get(ref.package) ?? signaturesOf(typesOf(ref.package));
-    byPackage.set(ref.package, known);
-    const signature = known.get(ref.name);
-    return signature ?? anything;
+    const types = typesOf(ref.package);
+    return (types && keptSignatures(types).get(ref.name)) ?? anything;
   };
 }
+
+const keptSignatures = onceFor(signaturesOf);
 
 const anything: ConstructorSignature = {
   type: { tag: "forall", vars: [{ name: "a", kind: star }], body: { tag: "variable", name: "a" } },
@@ -30,10 +30,10 @@ const anything: ConstructorSignature = {
 };
 
 function signaturesOf(
-  types: ReadonlyMap<string, KindedType> | undefined,
+  types: ReadonlyMap<string, KindedType>,
 ): ReadonlyMap<string, ConstructorSignature> {
   const signatures = new Map<string, ConstructorSignature>();
-  for (const kinded of types?.values() ?? []) {
+  for (const kinded of types.values()) {
     const { body } = kinded.declaration;
     if (body.tag !== "data") continue;
     for (const declared of body.constructors) {
