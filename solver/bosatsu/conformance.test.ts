@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { compile } from "./compile.ts";
+import { type Compilation, compile } from "./compile.ts";
 import { libraryExternals } from "./evaluate/externals.ts";
 import { testPackage } from "./evaluate/package-tests.ts";
 import { failuresIn } from "./evaluate/test-lines.ts";
@@ -16,6 +16,16 @@ const files = readdirSync(folder)
 
 const nothing = { write: () => undefined, read: () => new Uint8Array(0) };
 
+const compilations = new Map<string, Compilation>();
+
+/** Compiles a file, once for both stacks. */
+function compiled(name: string): Compilation {
+  const source = { path: name, text: readFileSync(join(folder, name), "utf8") };
+  const made = compilations.get(name) ?? compile([source]);
+  compilations.set(name, made);
+  return made;
+}
+
 test("there are some", () => expect(files.length).toBeGreaterThan(15));
 
 describe.each([
@@ -23,8 +33,7 @@ describe.each([
   ["the machine's stack", true],
 ])("on %s", (_, deep) => {
   test.each(files)("%s", (name) => {
-    const source = { path: name, text: readFileSync(join(folder, name), "utf8") };
-    const { packages, problems } = compile([source]);
+    const { packages, problems } = compiled(name);
     expect(problems).toEqual([]);
     const own = packages.find(({ resolved }) => resolved.path === name);
     if (own === undefined) throw new Error(`${name} is not there`);

@@ -102,10 +102,6 @@ function changed(
   if (Array.isArray(json))
     return json.with(Number(name), changed(json[Number(name)], rest, change));
   if (typeof json !== "object" || json === null) throw new Error(`nothing at ${name}`);
-  return Object.fromEntries(
-    Object.entries(json).map(([key, value]) => [
-      key,
-      key === name ? changed(value, rest, change) : value,
-    ]),
-  );
+  if (!Object.hasOwn(json, name)) return json;
+  return { ...json, [name]: changed(Reflect.get(json, name), rest, change) };
 }

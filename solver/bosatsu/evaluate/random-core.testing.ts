@@ -67,7 +67,9 @@ export function randomType(random: Random, depth: number): Type {
 }
 
 export function sameType(left: Type, right: Type): boolean {
-  return JSON.stringify(left) === JSON.stringify(right);
+  return (
+    left === right || (left.tag === right.tag && JSON.stringify(left) === JSON.stringify(right))
+  );
 }
 
 export function variable(local: Local, type: Type): Variable {
