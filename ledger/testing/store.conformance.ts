@@ -1,4 +1,4 @@
-import { afterAll, beforeAll, describe } from "vitest";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { brokenEverywhereConformance } from "../audit/broken-everywhere.conformance.ts";
 import { brokenHistoryConformance } from "../audit/broken-history.conformance.ts";
 import { brokenSumsConformance } from "../audit/broken-sums.conformance.ts";
@@ -16,6 +16,7 @@ import { readsConformance } from "../reads/reads.conformance.ts";
 import { databaseConformance } from "../store/database.conformance.ts";
 import type { Database } from "../store/database.ts";
 import { migrateConformance } from "../store/migrate.conformance.ts";
+import { answer } from "./attempts.ts";
 import { ledgersOn } from "./fresh-ledger.ts";
 import { reusedLedgers } from "./reused-ledgers.testing.ts";
 
@@ -48,5 +49,12 @@ export function storeConformance(name: string, open: () => Promise<Database>): v
     weakGuardsConformance(ledgers);
     rebuildConformance(ledgers);
     rebuildLawConformance(ledgers);
+    test("a ledger that tests use again refuses changes as a new one does", async () => {
+      for (const use of ["first", "second"]) {
+        await ledgers.withFresh(async (ledger) => {
+          expect(await answer(ledger, "owner", "delete from journals"), use).toMatch(/^LG001/);
+        });
+      }
+    });
   });
 }
