@@ -8,7 +8,7 @@ const executablePath = places.find((path) => path !== undefined && existsSync(pa
 /** Whether this machine has a Firefox. `npm test` has installed one where that can be done. */
 export const hasFirefox = executablePath !== undefined;
 
-/** Starts the Firefox of this machine as its makers ship it, with a profile of its own that is thrown away. */
+/** Starts the Firefox of this machine with its policies as shipped, in a profile of its own that is thrown away. */
 export function openFirefox(): Promise<Browser> {
   if (executablePath === undefined) throw new Error("there is no Firefox");
   return launch({

@@ -136,6 +136,23 @@ function countedByChance(file: string, text: string): readonly string[] {
   return found;
 }
 
+// The runner and the browsers wait for minutes, since a busy machine takes ten times as long as a quiet one.
+test("no test has a time limit of its own", () => {
+  const limit = /\btimeout: *\d|^ *\}, [\d_]{4,}\);$|\bsetConfig\(/;
+  const found = execFileSync("git", ["ls-files", "*.test.ts", "*.conformance.ts", "*.testing.ts"], {
+    cwd: root,
+    encoding: "utf8",
+  })
+    .trimEnd()
+    .split("\n")
+    .flatMap((file) =>
+      readFileSync(path.join(root, file), "utf8")
+        .split("\n")
+        .flatMap((line, at) => (limit.test(line) ? [`${file}:${at + 1}`] : [])),
+    );
+  expect(found).toEqual([]);
+});
+
 describe("what the README promises", () => {
   test("CI runs the README's test command and nothing else", async () => {
     const command = "npm ci && npm test";

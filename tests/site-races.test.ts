@@ -145,7 +145,7 @@ describe("the last ticket", () => {
       await expect.poll(() => boxes.count()).toBe(1);
       await does("clearest").press("Enter");
       const first = await boxes.count();
-      await expect.poll(() => boxes.count(), { timeout: 15_000 }).toBe(8);
+      await expect.poll(() => boxes.count()).toBe(8);
       const moves = await boxes.last().evaluate((it) => getComputedStyle(it).animationName);
       return { first, moves };
     };

@@ -57,4 +57,4 @@ test("after pg_upgrade the relay goes on, although the cluster is another", asyn
   expect(findingCount(await verifyLedger(after))).toBe(0);
   await after.close();
   await young.stop();
-}, 300_000);
+});

@@ -81,12 +81,12 @@ test("logical replication copies a ledger and follows it, and the copy takes ove
     `create subscription whole connection '${source}' publication whole with (create_slot = false)`,
   );
   const copied = "select bool_and(srsubstate = 'r') from pg_subscription_rel";
-  await expect.poll(() => psql(url, copied).trim(), { timeout: 50_000, interval: 500 }).toBe("t");
+  await expect.poll(() => psql(url, copied).trim(), { interval: 500 }).toBe("t");
   const later = story(expense({ event: id("e3"), expense: id("3"), minor: 500n }));
   await apply(ledger, later, { live: testStamps("later") });
   const copy = await openPostgres(url);
   const heads = await readHeads(ledger);
-  await expect.poll(() => readHeads(copy), { timeout: 50_000 }).toEqual(heads);
+  await expect.poll(() => readHeads(copy)).toEqual(heads);
   psql(url, "drop subscription whole");
   await record(copy, expense({ event: id("e4"), expense: id("4"), minor: 30n }));
   expect(await relayRound(copy, { stamps: testStamps("after") })).toMatchObject({ applied: 1 });
