@@ -28,6 +28,9 @@ test.runIf(server !== undefined)(
       expect(result.wrong, `npm run simulate -- --seed ${seed}`).toEqual([]);
     }
     expect(fault.struck?.()).toBeGreaterThan(SEEDS);
+    const killed = `select sessions_killed > ${SEEDS} as many from pg_stat_database where datname = current_database()`;
+    const [row] = await engine.transaction("owner", (session) => session.query(killed));
+    expect(row, "the server has ended connections").toEqual({ many: true });
     await engine.close();
   },
 );

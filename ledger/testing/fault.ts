@@ -80,10 +80,19 @@ export function struckBetween(
 export const stopping = (): Fault => dying(async () => undefined);
 
 /** Like `stopping`, but the server ends the connections. */
-export const disconnecting = (): Fault =>
-  dying(async (session) => {
-    await session.query("select pg_terminate_backend(pg_backend_pid())").catch(() => undefined);
-  });
+export const disconnecting = (): Fault => dying(endConnection);
+
+/** Has the server end a session's connection. Throws when the connection lives on. */
+async function endConnection(session: Session): Promise<void> {
+  try {
+    // The application's role may not end a connection of another login.
+    await session.script("set local role none; select pg_terminate_backend(pg_backend_pid())");
+  } catch (error) {
+    if (isFelt(error)) return;
+    throw error;
+  }
+  throw new Error("the server did not end the connection");
+}
 
 function dying(end: (session: Session) => Promise<void>): Fault {
   let struck = 0;
