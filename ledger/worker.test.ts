@@ -63,12 +63,15 @@ test("nothing of a console's statement stays, whatever it says", async () => {
   const settled = `select current_user, session_user, current_setting('search_path') as path,
     current_setting('transaction_read_only') as reading`;
   const before = await ledger.query(settled);
+  const feed = await ledger.feed("en");
   for (const [sql, state] of [
     ["reset role", ""],
     ["set role postgres", ""],
     ["set session authorization ledger_app", ""],
     ["set search_path to nowhere", ""],
     ["set session characteristics as transaction read write", ""],
+    ["deallocate all", ""],
+    ["do $$ begin deallocate all; execute 'prepare evenly_0 as select 1'; end $$", ""],
     ["commit", ""],
     ["commit and chain", ""],
     ["select 1; delete from balances", "42601"],
@@ -83,6 +86,7 @@ test("nothing of a console's statement stays, whatever it says", async () => {
     const answer = await ledger.query(sql);
     expect(answer.ok ? "" : answer.sqlstate, sql).toBe(state);
     expect(await ledger.query(settled), sql).toEqual(before);
+    expect(await ledger.feed("en"), sql).toBe(feed);
   }
   // Who opened the ledger still owns it.
   expect(await ledger.tamper("update balances set amount_minor = amount_minor")).toMatchObject({

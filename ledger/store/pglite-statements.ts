@@ -64,6 +64,8 @@ function noStatements(engine: PGlite): Statements {
 
 async function prepare(engine: PGlite, name: string, text: string): Promise<Prepared> {
   const answers = await send(engine, [
+    // A reader's own SQL may have taken the name.
+    serialize.close({ type: "S", name }),
     serialize.parse({ name, text }),
     serialize.describe({ type: "S", name }),
   ]);

@@ -2,7 +2,6 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { storeConformance } from "../testing/store.conformance.ts";
 import { type Database, ENGINE_VERSION } from "./database.ts";
 import { openPglite } from "./pglite.ts";
-import { SQL_STATE } from "./sql-state.ts";
 
 storeConformance("PGlite in memory", () => openPglite());
 
@@ -34,7 +33,6 @@ describe("an engine of its own", () => {
   test("statements that somebody drops are prepared again", async () => {
     await read();
     await engine.transaction("append", (session) => session.script("deallocate all"));
-    await expect(read()).rejects.toMatchObject({ code: SQL_STATE.noSuchStatement });
     expect(await read()).toHaveLength(1);
   });
 

@@ -6,6 +6,7 @@ import { TRANSACTION_START } from "./database.ts";
 import { emptyCluster } from "./empty-cluster.ts";
 import { asIs, exactNumeric, exactRow } from "./exact-row.ts";
 import { type Statements, statementsOn } from "./pglite-statements.ts";
+import { SQL_STATE, sqlStateOf } from "./sql-state.ts";
 
 /**
  * The engine's own parsers give a bigint column as number or BigInt by its size, and dates in the
@@ -50,17 +51,23 @@ export async function startPglite(from?: string | EngineFiles): Promise<PGlite> 
 export function databaseOn(engine: PGlite): Database {
   const roleFor = appRoles();
   const statements = statementsOn(engine);
+  const once: Database["transaction"] = (mode, work) =>
+    engine.transaction(async (transaction) => {
+      await transaction.exec(TRANSACTION_START[mode]);
+      const ask = async (sql: string) =>
+        (await transaction.query<Record<string, unknown>>(sql)).rows;
+      const role = await roleFor(mode, ask);
+      if (role !== undefined) await transaction.exec(`set local role ${role}`);
+      if (mode !== "owner") return work(sessionOf(transaction, statements));
+      await statements.forget();
+      return work(sessionOf(transaction));
+    });
   return {
     transaction: (mode, work) =>
-      engine.transaction(async (transaction) => {
-        await transaction.exec(TRANSACTION_START[mode]);
-        const ask = async (sql: string) =>
-          (await transaction.query<Record<string, unknown>>(sql)).rows;
-        const role = await roleFor(mode, ask);
-        if (role !== undefined) await transaction.exec(`set local role ${role}`);
-        if (mode !== "owner") return work(sessionOf(transaction, statements));
-        await statements.forget();
-        return work(sessionOf(transaction));
+      once(mode, work).catch((error: unknown) => {
+        // A reader's own SQL may have dropped the prepared statements, which the second run makes anew.
+        if (sqlStateOf(error) === SQL_STATE.noSuchStatement) return once(mode, work);
+        throw error;
       }),
     close: () => engine.close(),
   };
