@@ -8,6 +8,7 @@ import type { MadePage } from "../scripts/pages/made-pages.ts";
 import { pageKinds } from "../scripts/pages/page-kinds.ts";
 import { overweight, weigh } from "../scripts/pages/weights.ts";
 import { repositoryAddress } from "../site/data/repository-address.ts";
+import { accessibilityWords } from "../site/language/accessibility-words.ts";
 import { base, builtBytes, builtFiles, dist, lastingPages } from "./built-site.ts";
 import { hostHeaders } from "./host-headers.ts";
 
@@ -121,6 +122,15 @@ describe("pages", () => {
     expect(kinds).toHaveLength(pageKinds.length);
     expect(published).toEqual(weigh(dist, base, kinds));
   });
+
+  test.each(["en", "ja"] as const)(
+    "have a name in %s for each part that is weighed",
+    (language) => {
+      const { parts } = JSON.parse(builtBytes("evidence/weights.json").toString());
+      const named = Object.keys(accessibilityWords[language].weightTable.partNames);
+      expect(named).toEqual(parts.map(({ part }: { part: string }) => part));
+    },
+  );
 
   test("load a database from four files that are published once", () => {
     expect([...files].filter((name) => name.startsWith("database/"))).toHaveLength(4);
