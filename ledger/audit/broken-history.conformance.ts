@@ -120,6 +120,21 @@ export function brokenHistoryConformance(ledgers: Ledgers): void {
         });
       });
 
+      test("a later version that is there twice", async () => {
+        const ledger = await toldLedger(ledgers);
+        const other = await journalOf(ledger, `expense:${id("2")}:v1`);
+        await tamper(
+          ledger,
+          `alter table journals disable trigger journals_append_only;
+       alter table journals drop constraint journals_key;
+       update journals set idempotency_key = '${V2}' where journal_id = '${other}';
+       alter table journals enable always trigger journals_append_only;`,
+        );
+        expect(findings(await verifyLedger(ledger)).faultyVersions).toEqual([
+          { group: GROUP, expense: `expense:${id("1")}`, problem: "gap", versions: [1, 2, 2] },
+        ]);
+      });
+
       test("an amended version that was never taken back", async () => {
         const ledger = await toldLedger(ledgers);
         const reversal = await journalOf(ledger, `${V1}:reversal`);

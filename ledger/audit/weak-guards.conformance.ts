@@ -1,7 +1,8 @@
 import { beforeAll, describe, expect, test } from "vitest";
+import { migrationSources } from "../migrations/sources.ts";
 import type { Database } from "../store/database.ts";
 import type { Ledgers } from "../testing/fresh-ledger.ts";
-import { weakGuards } from "./verify-guards.ts";
+import { exponentFaults, weakGuards } from "./verify-guards.ts";
 
 /** Guards that do not stand as the migrations put them. */
 export function weakGuardsConformance(ledgers: Ledgers): void {
@@ -110,12 +111,38 @@ export function weakGuardsConformance(ledgers: Ledgers): void {
         expect(await guardsAfter(reader)).toEqual([]);
       });
 
+      test("who may write another table of the schema weakens nothing", async () => {
+        const other = "create role anon; create table notes (); grant update on notes to anon";
+        expect(await guardsAfter(other)).toEqual([]);
+      });
+
+      test("a right on a column is told of its table alone", async () => {
+        const found = await guardsAfter("create role anon; grant update (name) on members to anon");
+        expect(found).toEqual([{ guard: "members", problem: "anon may update" }]);
+      });
+
+      test("a ledger with a role of its own is judged by that role", async () => {
+        const found = await guardsAfter(`create role ledger_app_own superuser;
+          revoke insert on journals from ledger_app; grant insert on journals to ledger_app_own`);
+        expect(found).toContainEqual({
+          guard: "ledger_app_own",
+          problem: "the role is a superuser",
+        });
+      });
+
       test.each([
         ["alter role ledger_app superuser", "the role is a superuser"],
         ["alter role ledger_app rename to somebody", "the role is missing"],
       ])("a role that guards nothing: %s", async (sql, problem) => {
         expect(await guardsAfter(sql)).toContainEqual({ guard: "ledger_app", problem });
       });
+    });
+
+    test("a ledger of schema 0014 lacks no table and no currency of a later one", async () => {
+      const older = await ledgers.fresh(migrationSources.filter(({ name }) => name < "0015"));
+      for (const check of [weakGuards, exponentFaults]) {
+        expect(await older.transaction<unknown>("snapshot", check)).toEqual([]);
+      }
     });
   });
 }

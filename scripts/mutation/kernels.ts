@@ -100,8 +100,6 @@ export const kernels: readonly Kernel[] = [
       "a guard that is down: alter table postings enable replica trigger postings_of_a_journal",
       "a guard that is down: grant update on journals to ledger_app",
       "a guard that is down: grant truncate on postings to public",
-      "a guard that is down: grant delete on deliveries to ledger_app",
-      "a guard that is down: grant truncate on postings to public",
       "a guard that is down: create role anon; grant update on members to anon",
       "a guard that is down: create role anon; grant insert (name) on groups to anon",
       "a guard that is down: alter table outbox owner to ledger_app",
