@@ -6,6 +6,7 @@ import * as z from "zod";
 import { cached, sources } from "../cache.ts";
 import { inRoot } from "../paths.ts";
 import { archiveOf } from "./archive.ts";
+import { declarationsOf } from "./declarations.ts";
 import { thirdPartyNotice } from "./third-party.ts";
 
 const manifestSchema = z.object({
@@ -107,11 +108,7 @@ const typesFrom = [
 
 /** Astro's own types are too many to be written into one file: it imports them. */
 async function types(): Promise<Buffer> {
-  const { generateDtsBundle } = await import("dts-bundle-generator");
-  const [options = ""] = generateDtsBundle(
-    [{ filePath: inRoot("astro", "integration", "options.ts"), output: { noBanner: true } }],
-    { preferredConfigPath: inRoot("scripts", "pack", "tsconfig.json") },
-  );
+  const [options = ""] = await declarationsOf(["astro/integration/options.ts"]);
   return Buffer.from(`import type { AstroIntegration } from "astro";
 
 ${options}

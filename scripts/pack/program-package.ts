@@ -8,6 +8,7 @@ import { cached, sources } from "../cache.ts";
 import { inRoot } from "../paths.ts";
 import { bundleProgram, librariesOf } from "../programs/bundle.ts";
 import { archiveOf } from "./archive.ts";
+import { declarationsOf } from "./declarations.ts";
 import { filesIn } from "./files-in.ts";
 import { thirdPartyNotice } from "./third-party.ts";
 
@@ -113,13 +114,7 @@ function exportsOf(program: Program): object {
 
 /** Returns one self-contained declaration file for each module. */
 async function typesOf(program: Program): Promise<readonly (readonly [string, Buffer])[]> {
-  // It loads the compiler, which a build with cached packages does not need.
-  const { generateDtsBundle } = await import("dts-bundle-generator");
   const modules = Object.entries(librariesOf(program));
-  const output = { noBanner: true };
-  const types = generateDtsBundle(
-    modules.map(([, file]) => ({ filePath: inRoot(file), output })),
-    { preferredConfigPath: inRoot("scripts", "pack", "tsconfig.json") },
-  );
+  const types = await declarationsOf(modules.map(([, file]) => file));
   return modules.map(([name], index) => [`bin/${name}.d.ts`, Buffer.from(types[index] ?? "")]);
 }
