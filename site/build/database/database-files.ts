@@ -73,7 +73,7 @@ async function make(events: string, address: string): Promise<Made> {
   const contents = new Map<string, Buffer>();
   const packed = async (kind: string, bytes: Buffer): Promise<DatabaseFile> => {
     const digest = createHash("sha256").update(bytes).digest("hex");
-    const small = await cached(["gzip", digest], () => promisify(gzip)(bytes, { level: 9 }));
+    const small = await cached(["gzip 7", digest], () => promisify(gzip)(bytes, { level: 7 }));
     const name = `${kind}-${digest.slice(0, 12)}.packed`;
     contents.set(name, small);
     return { address: `${address}${name}`, bytes: small.length, inflated: bytes.length };
