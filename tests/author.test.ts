@@ -6,7 +6,7 @@ import { sha256 } from "receipts/runs/differences.ts";
 import type { Execution } from "receipts/runs/execute.ts";
 import { saveShard } from "receipts/runs/shards.ts";
 import { afterAll, describe, expect, test } from "vitest";
-import { bundleProgram } from "../scripts/programs/bundle.ts";
+import { placeBundle } from "../scripts/programs/kept-bundles.ts";
 import { acceptedExecution } from "./accepted-execution.ts";
 import { base, builtBytes, builtFiles } from "./built-site.ts";
 import { copyOfRepository, filesBelow, passedOn, root } from "./copy-of-repository.ts";
@@ -140,7 +140,7 @@ describe("what was accepted", () => {
       expect(status).toBe(0);
     }
     for (const program of ["yichus", "evenly"] as const) {
-      await bundleProgram(program, inCopy("build/programs-of-there"));
+      await placeBundle(program, inCopy("build/programs-of-there"));
     }
     expect(bundledIn("build/programs")).toEqual(bundledIn("build/programs-of-there"));
 

@@ -18,7 +18,7 @@ import path from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { numberLengthMax } from "../formats/exact-json.ts";
 import { rowsMax } from "../formats/tables/split-rows.ts";
-import { bundlePrograms } from "../scripts/programs/bundle.ts";
+import { bundlePrograms } from "../scripts/programs/kept-bundles.ts";
 import { sourceLengthMax } from "../solver/bosatsu/parse/parse.ts";
 import { threadsMax } from "../solver/orders/interleavings.ts";
 

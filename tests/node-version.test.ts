@@ -1,6 +1,7 @@
 import { spawnSync } from "node:child_process";
 import { beforeAll, expect, test } from "vitest";
-import { bundlePrograms, type Program } from "../scripts/programs/bundle.ts";
+import type { Program } from "../scripts/programs/bundle.ts";
+import { bundlePrograms } from "../scripts/programs/kept-bundles.ts";
 
 // A Node that is too old for a program is told which one it needs. This Node plays the old one.
 

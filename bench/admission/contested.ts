@@ -2,7 +2,7 @@ import { execFileSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { bundlePrograms } from "../../scripts/programs/bundle.ts";
+import { bundlePrograms } from "../../scripts/programs/kept-bundles.ts";
 import { type Found, type Part, paired } from "../harness/part.ts";
 import { inTurnsByClock } from "../harness/timing.ts";
 import { batchOf, sourcesWith } from "./ledger.ts";

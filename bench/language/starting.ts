@@ -1,5 +1,5 @@
 import { inRoot } from "../../scripts/paths.ts";
-import { bundlePrograms } from "../../scripts/programs/bundle.ts";
+import { bundlePrograms } from "../../scripts/programs/kept-bundles.ts";
 import type { Found, Part, Sample } from "../harness/part.ts";
 import { processorTime } from "../harness/timing.ts";
 

@@ -5,7 +5,7 @@ import { execute } from "receipts/runs/execute.ts";
 import { readManifest } from "receipts/runs/manifest-file.ts";
 import { forShortRuns } from "receipts/runs/starting/node.ts";
 import { inRoot } from "../../scripts/paths.ts";
-import { bundlePrograms } from "../../scripts/programs/bundle.ts";
+import { bundlePrograms } from "../../scripts/programs/kept-bundles.ts";
 import { asProgram } from "../../scripts/programs/provided.ts";
 import { type Found, type Part, paired, type Sample } from "../harness/part.ts";
 import { inTurnsByClock, processorTime } from "../harness/timing.ts";

@@ -3,7 +3,7 @@ import { readFile } from "node:fs/promises";
 import path from "node:path";
 import { build, type Plugin } from "esbuild";
 import * as z from "zod";
-import { cached, sources } from "../cache.ts";
+import { cachedFrom, sources } from "../cache.ts";
 import { inRoot } from "../paths.ts";
 import { archiveOf } from "./archive.ts";
 import { declarationsOf } from "./declarations.ts";
@@ -69,7 +69,7 @@ export async function astroPackage(): Promise<{
   );
   const files = new Map<string, Uint8Array>([
     ["package.json", Buffer.from(`${JSON.stringify(packed(manifest), null, 2)}\n`)],
-    ["index.d.ts", await cached(sources(...typesFrom), types)],
+    ["index.d.ts", await cachedFrom(() => sources(...typesFrom), types)],
     ["LICENSE", await readFile(inRoot("LICENSE"))],
     ["THIRD-PARTY.txt", Buffer.from(thirdPartyNotice(Object.keys(metafile.inputs)))],
   ]);

@@ -4,7 +4,7 @@ import path from "node:path";
 import { promisify } from "node:util";
 import type { programsTakenHome } from "@receipts/formats/take-home.ts";
 import * as z from "zod";
-import { cached, sources } from "../cache.ts";
+import { cachedFrom, sources } from "../cache.ts";
 import { inRoot } from "../paths.ts";
 import { bundleProgram, librariesOf } from "../programs/bundle.ts";
 import { archiveOf } from "./archive.ts";
@@ -51,7 +51,10 @@ const madeFrom = [
  */
 export async function programPackage(program: Program): Promise<ProgramPackage> {
   const { version } = await manifestOf(program);
-  const bytes = await cached([program, ...sources(...madeFrom)], () => makePackage(program));
+  const bytes = await cachedFrom(
+    () => [program, ...sources(...madeFrom)],
+    () => makePackage(program),
+  );
   return { version, bytes };
 }
 

@@ -6,7 +6,7 @@ import { basename, dirname, join } from "node:path";
 import { promisify } from "node:util";
 import { writeWhole } from "@receipts/disk/write.ts";
 import { type BuildOptions, build, type Plugin } from "esbuild";
-import { cached, sources } from "../cache.ts";
+import { cachedFrom, sources } from "../cache.ts";
 import { inRoot, root } from "../paths.ts";
 
 /** The programs that a manifest row may name, each with what it must find at run time. */
@@ -68,8 +68,9 @@ const libraryInterfaces: Plugin = {
   setup: ({ onLoad }) => {
     onLoad({ filter: /solver[\\/]bosatsu[\\/]library[\\/]interfaces\.ts$/ }, async () => {
       const args = [inRoot("solver", "print-interfaces.ts")];
-      const inputs = sources("solver/print-interfaces.ts", "{solver/bosatsu,formats}/**/*.ts");
-      const printed = await cached(inputs, async () => {
+      const inputs = () =>
+        sources("solver/print-interfaces.ts", "{solver/bosatsu,formats}/**/*.ts");
+      const printed = await cachedFrom(inputs, async () => {
         const options = { encoding: "buffer", maxBuffer: 2 ** 26 } as const;
         return (await promisify(execFile)(process.execPath, args, options)).stdout;
       });
@@ -96,18 +97,6 @@ const emptyCluster: Plugin = {
     }));
   },
 };
-
-/**
- * Bundles the named programs into `build/programs/` and returns where each one is. What a program
- * loads on demand lies beside it.
- */
-export async function bundlePrograms(
-  programs: Iterable<Program>,
-): Promise<ReadonlyMap<Program, string>> {
-  const named = [...new Set(programs)];
-  await Promise.all(named.map((program) => bundleProgram(program, bundles)));
-  return new Map(named.map((program) => [program, join(bundles, `${program}.mjs`)]));
-}
 
 /**
  * Bundles one program into `folder` as `<program>.mjs`, beside what it loads on demand. `asPackage` adds
