@@ -1,8 +1,17 @@
 import { execFileSync, spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import {
+  cpSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
+import semver from "semver";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { astroPackage } from "../scripts/pack/astro-package.ts";
 import { enginePackage } from "../scripts/pack/engine-package.ts";
@@ -19,14 +28,35 @@ beforeAll(async () => {
   });
   writeFileSync(path.join(folder, "receipts-astro.tgz"), (await astroPackage()).bytes);
   writeFileSync(path.join(folder, "receipts.tgz"), (await enginePackage()).bytes);
-  const options = ["--prefer-offline", "--no-audit", "--no-fund"];
+  // Astro is the one that is installed here: the example locks nothing, so a registry would give others each day.
+  const { dependencies, ...rest } = manifestIn(folder);
+  writeFileSync(path.join(folder, "package.json"), JSON.stringify(rest));
+  const options = ["--offline", "--legacy-peer-deps", "--no-audit", "--no-fund"];
   const args = ["install", ...options, "./receipts.tgz", "./receipts-astro.tgz"];
   execFileSync("npm", args, { cwd: folder, stdio: "ignore" });
+  for (const [name, version] of Object.entries(dependencies)) {
+    expect(manifestIn(inRoot("node_modules", name)).version, name).toBe(version);
+    mkdirSync(path.dirname(installed(name)), { recursive: true });
+    symlinkSync(inRoot("node_modules", name), installed(name));
+  }
 });
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
+const installed = (name: string) => path.join(folder, "node_modules", name);
+const manifestIn = (home: string) =>
+  JSON.parse(readFileSync(path.join(home, "package.json"), "utf8"));
+
+test("has each package that the integration asks to stand beside", () => {
+  const asked = Object.entries<string>(manifestIn(installed("@receipts/astro")).peerDependencies);
+  const met = asked.filter(([name, range]) =>
+    semver.satisfies(manifestIn(installed(name)).version, range),
+  );
+  expect(met.map(([name]) => name)).toEqual(["astro", "receipts"]);
+  expect(met).toEqual(asked);
+});
+
 function build() {
-  const bin = path.join(folder, "node_modules", ".bin", "astro");
+  const bin = installed("astro/bin/astro.mjs");
   // Of the test runner's own variables, Astro would take some for its own.
   const { PATH, HOME, NODE_COMPILE_CACHE } = process.env;
   const env = { PATH, HOME, NODE_COMPILE_CACHE, ASTRO_TELEMETRY_DISABLED: "1" };
