@@ -72,7 +72,11 @@ export default defineConfig({
     environment: "node",
     execArgv: [
       ...forShortTests,
+      // A heap with room is seldom collected whole.
       "--min-semi-space-size=32",
+      "--initial-old-space-size=512",
+      "--external-memory-accounted-in-global-limit",
+      "--no-memory-reducer",
       "--import=./tests/with-empty-cluster.ts",
     ],
     isolate: false,
@@ -83,9 +87,9 @@ export default defineConfig({
     sequence: { sequencer: LongestFirst },
     // `scripts/test.ts` runs the first two beside the build, so they may not read what it writes.
     projects: [
-      inNode("solver", "{formats,solver}"),
+      inNode("programs", "{formats,ledger,solver}"),
       { extends: true, test: { name: "vite", include: throughVite } },
-      inNode("others", "{astro,bench,command-line,disk,editors,engine,ledger,scripts,site,tests}"),
+      inNode("others", "{astro,bench,command-line,disk,editors,engine,scripts,site,tests}"),
     ],
   },
 });

@@ -9,8 +9,8 @@ import { inRoot } from "./paths.ts";
 import { installTestPrograms } from "./test-programs.ts";
 
 // Everything a change must pass: the site is built from scratch under a base path, then the test
-// runner runs every suite, the linters and the browser tests among them. The solver's tests need neither
-// the site nor other programs, so they begin beside the build. Arguments go to a single runner, after the build.
+// runner runs every suite, the linters and the browser tests among them. The tests of solver and ledger need no
+// site, so a second runner begins them beside the build. Arguments go to a single runner, after the build.
 
 const out = "build/site";
 const vitest = "node_modules/vitest/vitest.mjs";
@@ -53,12 +53,11 @@ process.exitCode = await testEverything(process.argv.slice(2));
 async function testEverything(args: readonly string[]): Promise<number> {
   const isWhole = args.length === 0;
   const stop = new AbortController();
-  const early = isWhole ? [testSolver(stop.signal)] : [];
   // The build needs none of the programs that the tests install.
-  const [built] = await Promise.all([
-    run(["scripts/build.ts", "--elsewhere", "--out", out]),
-    installTestPrograms(),
-  ]);
+  const building = run(["scripts/build.ts", "--elsewhere", "--out", out]);
+  await installTestPrograms();
+  const early = isWhole ? [testPrograms(stop.signal)] : [];
+  const built = await building;
   if (built.status !== 0) {
     stop.abort();
     complain("test: the site could not be built, so the tests were stopped.");
@@ -69,11 +68,11 @@ async function testEverything(args: readonly string[]): Promise<number> {
   return summarise(await Promise.all([...early, late]));
 }
 
-/** Runs the solver's tests on the processors that the build leaves idle: most of its steps use one. */
-function testSolver(signal: AbortSignal): Promise<Tested> {
-  const workers = Math.max(1, availableParallelism() - 1);
+/** Runs the tests of solver and ledger, which fill the time in which the build and the other tests wait. */
+function testPrograms(signal: AbortSignal): Promise<Tested> {
+  const workers = Math.ceil(availableParallelism() / 2);
   const args = ["--project=!others", `--maxWorkers=${workers}`];
-  return runTests("solver-test-report", args, { quietly: true, signal });
+  return runTests("programs-test-report", args, { quietly: true, signal });
 }
 
 /** Runs the test runner, which writes its report to `build/<name>.json`. */
