@@ -27,7 +27,10 @@ describe("what a browser writes is what was accepted", () => {
     expect(others.map(({ id }) => id)).toEqual(["language/library"]);
   });
 
-  test.each(ours.filter(({ browser }) => browser !== undefined))("$id", async (run) => {
+  // tests/site-audit-page.test.ts repeats all of them in a browser, so the one slow run is left to it.
+  const quick = ours.filter(({ id, browser }) => browser && id !== "language/conformance");
+
+  test.each(quick)("$id", async (run) => {
     const finished = await runCommand(requestOf(run), () => undefined);
     expect(finished.exitCode).toBe(run.exitCode);
     const written = Object.fromEntries(finished.files.map(({ name, text }) => [name, text]));

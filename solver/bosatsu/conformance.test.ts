@@ -1,13 +1,14 @@
 import { readdirSync, readFileSync } from "node:fs";
-import { join } from "node:path";
-import { describe, expect, test } from "vitest";
-import { type Compilation, compile } from "./compile.ts";
+import { basename, join } from "node:path";
+import { decodeManifest } from "@receipts/formats/manifest.ts";
+import { expect, test } from "vitest";
+import { compile } from "./compile.ts";
 import { libraryExternals } from "./evaluate/externals.ts";
 import { testPackage } from "./evaluate/package-tests.ts";
 import { failuresIn } from "./evaluate/test-lines.ts";
 
-// The language's own tests, which are also a demo: here each package alone, on JavaScript's stack and
-// on the machine's.
+// The language's own tests, which are also a demo. The run language/conformance takes them together, on
+// JavaScript's stack; here each package is compiled alone, and runs on the machine's stack.
 
 const folder = join(import.meta.dirname, "../../content/demos/language");
 const files = readdirSync(folder)
@@ -16,30 +17,23 @@ const files = readdirSync(folder)
 
 const nothing = { write: () => undefined, read: () => new Uint8Array(0) };
 
-const compilations = new Map<string, Compilation>();
-
-/** Compiles a file, once for both stacks. */
-function compiled(name: string): Compilation {
-  const source = { path: name, text: readFileSync(join(folder, name), "utf8") };
-  const made = compilations.get(name) ?? compile([source]);
-  compilations.set(name, made);
-  return made;
-}
-
 test("there are some", () => expect(files.length).toBeGreaterThan(15));
 
-describe.each([
-  ["JavaScript's stack first", false],
-  ["the machine's stack", true],
-])("on %s", (_, deep) => {
-  test.each(files)("%s", (name) => {
-    const { packages, problems } = compiled(name);
-    expect(problems).toEqual([]);
-    const own = packages.find(({ resolved }) => resolved.path === name);
-    if (own === undefined) throw new Error(`${name} is not there`);
-    const host = { externals: libraryExternals(() => {}), prog: nothing, deep };
-    const outcome = testPackage(own, packages, host);
-    if (outcome.tag !== "tested") throw new Error(JSON.stringify(outcome));
-    expect(failuresIn(outcome.lines)).toEqual([]);
-  });
+test.each(files)("%s", (name) => {
+  const source = { path: name, text: readFileSync(join(folder, name), "utf8") };
+  const { packages, problems } = compile([source]);
+  expect(problems).toEqual([]);
+  const own = packages.find(({ resolved }) => resolved.path === name);
+  if (own === undefined) throw new Error(`${name} is not there`);
+  const host = { externals: libraryExternals(() => {}), prog: nothing, deep: true };
+  const outcome = testPackage(own, packages, host);
+  if (outcome.tag !== "tested") throw new Error(JSON.stringify(outcome));
+  expect(failuresIn(outcome.lines)).toEqual([]);
+});
+
+test("the manifest runs every one of them", () => {
+  const manifest = readFileSync(join(folder, "../../../deploy-manifest.json"), "utf8");
+  const row = decodeManifest(manifest).runs.find(({ id }) => id === "language/conformance");
+  expect(row?.materials.map(({ name }) => basename(name)).sort()).toEqual(files);
+  expect(row?.exitCode).toBe(0);
 });
