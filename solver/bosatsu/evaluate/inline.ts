@@ -22,10 +22,6 @@ export function inlinable(value: TopLevel): Inlinable | undefined {
   if (value.tag === "external" || value.recursive) return undefined;
   const lambda = withoutTypes(value.value);
   if (lambda.tag !== "lambda") return undefined;
-  let size = 0;
-  for (const _ of expressionsIn(lambda)) {
-    size += 1;
-    if (size > sizeMax) return undefined;
-  }
-  return { lambda, size };
+  const size = expressionsIn(lambda).length;
+  return size > sizeMax ? undefined : { lambda, size };
 }

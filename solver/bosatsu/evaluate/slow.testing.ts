@@ -33,15 +33,13 @@ export function slowly(
     known.set(key, value);
     return value;
   };
+  const constructors = packages
+    .flatMap(({ resolved }) => resolved.types)
+    .flatMap(({ body }) => (body.tag === "data" ? body.constructors : []));
   const context: Context = {
     global,
     constructor: (ref) =>
-      found(
-        packages
-          .flatMap(({ resolved }) => resolved.types)
-          .flatMap(({ body }) => (body.tag === "data" ? body.constructors : []))
-          .find((each) => each.package === ref.package && each.name === ref.name),
-      ),
+      found(constructors.find((each) => each.package === ref.package && each.name === ref.name)),
   };
   function topLevel(packageName: string, name: string): Value {
     const external = externals.get(packageName)?.get(name);

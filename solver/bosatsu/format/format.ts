@@ -20,6 +20,7 @@ export function format(source: Source): Formatted {
   const before = parse(plain);
   if (!before.ok) return { ok: false, problems: before.problems };
   const text = inStyle(plain.text);
+  if (text === plain.text) return { ok: true, text };
   const after = parse({ path: plain.path, text });
   const isSame = after.ok && meaningOf(after.product) === meaningOf(before.product);
   return { ok: true, text: isSame ? text : plain.text };

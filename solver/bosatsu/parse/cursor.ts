@@ -249,8 +249,10 @@ export function afterBlank(text: string, at: number): number {
   let end = at;
   for (;;) {
     const character = text[end];
-    if (character === "#") end = lineEnd(text, end);
-    else if (character !== undefined && /\s/.test(character)) end += 1;
+    if (character === " " || character === "\n") end += 1;
+    else if (character === "#") end = lineEnd(text, end);
+    else if (character === undefined || (character > " " && character <= "~")) return end;
+    else if (/\s/.test(character)) end += 1;
     else return end;
   }
 }

@@ -34,13 +34,19 @@ function guardParts(guard: Guard | undefined): readonly Expr[] {
   return [guard.value, ...guardParts(guard.guard)];
 }
 
-/** Yields every expression below and including this one, parents first, in the order of the source. */
-export function* expressionsIn(root: Expr): Iterable<Expr> {
+/** Returns every expression below and including this one, parents first, in the order of the source. */
+export function expressionsIn(root: Expr): readonly Expr[] {
+  const found: Expr[] = [];
   const open: Expr[] = [root];
   for (let expr = open.pop(); expr !== undefined; expr = open.pop()) {
-    yield expr;
-    for (const child of childrenOf(expr).toReversed()) open.push(child);
+    found.push(expr);
+    const children = childrenOf(expr);
+    for (let at = children.length - 1; at >= 0; at -= 1) {
+      const child = children[at];
+      if (child !== undefined) open.push(child);
+    }
   }
+  return found;
 }
 
 /** Returns an expression without the annotations and quantifiers around it. */

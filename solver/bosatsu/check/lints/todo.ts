@@ -7,7 +7,7 @@ import { predef } from "../../tree/type.ts";
 export function checkTodos({ path, values }: ResolvedPackage): readonly Problem[] {
   return values.flatMap((value) => {
     if (value.tag === "external") return [];
-    const mentions = [...expressionsIn(value.value)].filter(
+    const mentions = expressionsIn(value.value).filter(
       (expr) => expr.tag === "global" && expr.package === predef && expr.name === "todo",
     );
     return mentions.map(({ region }) => ({ code: "TodoUsage", path, region }) as const);

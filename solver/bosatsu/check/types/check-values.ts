@@ -1,7 +1,7 @@
 import type { CheckedPackage, KindedType } from "../../tree/checked.ts";
 import type { CorePattern, Expr, LocalId, ResolvedPackage, TopLevel } from "../../tree/core.ts";
 import { tidyType } from "../../tree/tidy-type.ts";
-import { predef, type Type } from "../../tree/type.ts";
+import { predef, prune, type Type } from "../../tree/type.ts";
 import { constructorSignatures } from "./constructors.ts";
 import { judge } from "./infer.ts";
 import { inferDefinition } from "./infer-block.ts";
@@ -11,7 +11,7 @@ import { kindOfParameters } from "./kind.ts";
 import { placeUnknown, zonkProblem } from "./report.ts";
 import type { Solver } from "./solver.ts";
 import { freshName, newSolver, setSolution } from "./solver.ts";
-import { freeParts, zonk } from "./type-walk.ts";
+import { mapParts, zonk } from "./type-walk.ts";
 import { kindFault } from "./written-type.ts";
 
 /** What inference finds out about the values of a package. */
@@ -142,10 +142,12 @@ function keepTypes<Node>(
   from: ReadonlyMap<Node, Type>,
   into: Map<Node, Type>,
 ): void {
-  for (const [node, type] of from) {
-    for (const meta of freeParts(type).metas) {
-      setSolution(solver, meta, { tag: "variable", name: freshName(solver, "") });
-    }
-    into.set(node, zonk(type));
-  }
+  const settled = (type: Type): Type => {
+    const pruned = prune(type);
+    if (pruned.tag !== "meta") return mapParts(pruned, settled);
+    const variable: Type = { tag: "variable", name: freshName(solver, "") };
+    setSolution(solver, pruned.meta, variable);
+    return variable;
+  };
+  for (const [node, type] of from) into.set(node, settled(type));
 }
