@@ -102,19 +102,13 @@ export async function exploreClasses(
     }
     ends.set(keyOf(before), ran.end);
   };
-  /** Returns the side's next event without running it, if a known event has exactly these causes. */
-  const foresee = (before: readonly number[], side: number): number | undefined => {
-    const isNext = ({ id, who, causes }: Event) =>
-      who === side && areSame(inOrder(before.filter((it) => areDependent(it, id))), causes);
-    return events.find((event) => !before.includes(event.id) && isNext(event))?.id;
-  };
   const nodes = new Map<string, Promise<void>>();
   const visit = async (before: readonly number[], path: readonly number[]): Promise<void> => {
     const able = ableAfter(first, before.map(eventAt));
     if (able.length === 0 && !ends.has(keyOf(before))) await learn(path, before);
     for (const who of able) {
       const key = keyOf(before, who);
-      const known = taken.get(key) ?? foresee(before, who);
+      const known = taken.get(key) ?? foresee(before, who, { events, areDependent });
       if (known === undefined) await learn([...path, who], before);
       else taken.set(key, known);
       const next = taken.get(key);
@@ -139,6 +133,26 @@ export async function exploreClasses(
     if (!(error instanceof Undecided)) throw error;
     return { graph: graph(), undecided: error.message, runs };
   }
+}
+
+type Learned = {
+  readonly events: readonly Event[];
+  readonly areDependent: (one: number, other: number) => boolean;
+};
+
+/** Returns the side's next event without running it, if a known event has exactly these causes. */
+function foresee(
+  before: readonly number[],
+  side: number,
+  { events, areDependent }: Learned,
+): number | undefined {
+  const happened = new Set(before);
+  const isNext = ({ id, who, causes }: Event) =>
+    who === side &&
+    !happened.has(id) &&
+    causes.every((it) => happened.has(it)) &&
+    before.every((it) => areDependent(it, id) === causes.includes(it));
+  return events.find(isNext)?.id;
 }
 
 /** Memoizes a relation between events, since the same pairs are compared many times. */
