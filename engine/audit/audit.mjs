@@ -252,6 +252,9 @@ function heldLines({ manifest, execution, heldByManifest, trusted }) {
  * @returns {Promise<string>} lowercase hex
  */
 export async function sha256Of(bytes) {
+  // Node's WebCrypto copies the bytes to another thread, which costs more than the digest of a small file.
+  const ofNode = globalThis.process?.getBuiltinModule?.("node:crypto");
+  if (ofNode !== undefined) return ofNode.createHash("sha256").update(bytes).digest("hex");
   if (globalThis.crypto?.subtle === undefined) {
     throw new Error("no WebCrypto here: a page needs https or localhost, Node needs version 20");
   }

@@ -1,5 +1,4 @@
 import { setTimeout as pause } from "node:timers/promises";
-import * as core from "@actions/core";
 import { htmlText } from "../runs/html-text.ts";
 import { type AuditReport, addressPlace, auditText, type Place } from "./audit.mjs";
 
@@ -40,6 +39,8 @@ export async function waitForClean(
 /** Writes findings as annotations and the report as the step summary. Does nothing outside a workflow. */
 export async function reportAudit(report: AuditReport): Promise<void> {
   if (process.env["GITHUB_ACTIONS"] !== "true") return;
+  // It brings a client for the network, which takes longer to load than a small copy takes to audit.
+  const core = await import("@actions/core");
   const { problems } = report;
   for (const { kind, sentence } of problems.slice(0, annotationsMax)) {
     core.error(sentence, { title: `Audit: ${kind}` });
