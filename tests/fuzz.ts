@@ -1,8 +1,7 @@
 import { parseArgs } from "node:util";
 import { writeWhole } from "@receipts/disk/write.ts";
 import { encodeFuzz } from "@receipts/formats/hard-use.ts";
-import { type Fuzzed, fuzz } from "./fuzz/subject.ts";
-import { subjects } from "./fuzz/subjects.ts";
+import { type Fuzzed, fuzz, type Subject } from "./fuzz/subject.ts";
 
 const usage = `npm run fuzz -- [--runs N] [--seed S] [--only WORDS] [--out FILE]
 
@@ -25,22 +24,24 @@ const { values } = parseArgs({
 });
 
 const [runs, seed] = [Number(values.runs), Number(values.seed)];
-const chosen = subjects.filter(({ name }) => name.includes(values.only));
 if (values.help) process.stdout.write(`${usage}\n`);
 else if (!Number.isSafeInteger(runs) || runs < 1 || !Number.isSafeInteger(seed)) {
   refuse("--runs and --seed take whole numbers.");
-} else if (chosen.length === 0) {
-  refuse(
-    `no subject is called ${values.only}; there are ${subjects.map(({ name }) => name).join(", ")}.`,
-  );
-} else process.exitCode = await fuzzAll();
+} else {
+  // Last, since it loads every reader.
+  const { subjects } = await import("./fuzz/subjects.ts");
+  const chosen = subjects.filter(({ name }) => name.includes(values.only));
+  const names = subjects.map(({ name }) => name).join(", ");
+  if (chosen.length === 0) refuse(`no subject is called ${values.only}; there are ${names}.`);
+  else process.exitCode = await fuzzAll(chosen);
+}
 
 function refuse(why: string): void {
   process.stderr.write(`fuzz: ${why}\n`);
   process.exitCode = 2;
 }
 
-async function fuzzAll(): Promise<number> {
+async function fuzzAll(chosen: readonly Subject[]): Promise<number> {
   const done: Fuzzed[] = [];
   process.stdout.write(`${row("reader", "inputs", "taken", "refused", "slowest ms")}\n`);
   for (const subject of chosen) {
