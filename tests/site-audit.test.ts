@@ -30,7 +30,10 @@ test("the built site is sound, in its folder and where it is served", async () =
 });
 
 /** Audits the built site in memory, with a byte flipped in each of these files. */
-function auditWithFlipped(names: readonly string[]): Promise<AuditReport> {
+function auditWithFlipped(
+  names: readonly string[],
+  skip = (_name: string) => false,
+): Promise<AuditReport> {
   const changed = new Set(names);
   const place: Place = {
     address: "memory",
@@ -39,7 +42,7 @@ function auditWithFlipped(names: readonly string[]): Promise<AuditReport> {
       return bytes !== undefined && changed.has(name) ? flipped(bytes, 7919) : bytes;
     },
   };
-  return audit(place);
+  return audit(place, { skip });
 }
 
 /** The files that an audit reads before all others; no digest of `execution.json`, with its clocks, is published. */
@@ -52,7 +55,10 @@ const readFirst = [
 ];
 
 test.each(readFirst)("a byte flipped in %s is found, by name", async (name) => {
-  const { status, problems } = await auditWithFlipped([name]);
+  const { status, problems } = await auditWithFlipped(
+    [name],
+    (other) => !readFirst.includes(other),
+  );
   expect(problems.filter(({ sentence }) => sentence.includes(name))).not.toEqual([]);
   expect(status).toBe(1);
 });

@@ -176,7 +176,14 @@ describe("every single change is found, and names its file", () => {
     for (let at = 0; at < original.length; at += 7) {
       const flipped = Buffer.from(original);
       flipped[at] = (flipped[at] ?? 0) ^ 1;
-      const report = await audit(read("SHA256SUMS", flipped));
+      const line = original
+        .toString()
+        .slice(original.lastIndexOf("\n", at) + 1)
+        .replace(/\n.*/s, "");
+      // Files of other lines would be read as in a sound copy, some hundred times.
+      const skip = (name: string) =>
+        name !== "SHA256SUMS" && names.includes(name) && !line.endsWith(name);
+      const report = await audit(read("SHA256SUMS", flipped), { skip });
       if (report.status !== 1 || !tells(report, "SHA256SUMS")) unseen.push(at);
     }
     expect(unseen).toEqual([]);
