@@ -40,22 +40,22 @@ describe.skipIf(!hasPython)("the second opinion, in Python", () => {
     rmSync(folder, { recursive: true, force: true });
   });
 
-  const ask = () => spawnSync("python3", [program, folder], { encoding: "utf8" });
+  const ask = (place: string) => spawnSync("python3", [program, place], { encoding: "utf8" });
 
   test("agrees with everything that was accepted", () => {
-    cpSync(inRoot("accepted"), folder, { recursive: true });
-    const { status, stdout } = ask();
+    const { status, stdout } = ask(inRoot("accepted"));
     expect(stdout).toMatch(agreed);
     expect(status).toBe(0);
   });
 
   test.each(changes)("objects to %s with %s as %s", (name, from, to, said) => {
-    cpSync(inRoot("accepted"), folder, { recursive: true });
-    const file = path.join(folder, name);
+    const run = mkdtempSync(path.join(folder, "run-"));
+    cpSync(inRoot("accepted", path.dirname(name)), run, { recursive: true });
+    const file = path.join(run, path.basename(name));
     const text = readFileSync(file, "utf8");
     expect(text).toContain(from);
     writeFileSync(file, text.replace(from, to));
-    const { status, stdout } = ask();
+    const { status, stdout } = ask(run);
     expect(stdout).toContain(said);
     expect(status).toBe(1);
   });
@@ -66,7 +66,7 @@ describe.skipIf(!hasPython)("the second opinion, in Python", () => {
     mkdirSync(path.join(site, "artifacts", "a-page.json"));
     mkdirSync(path.join(site, "sources"));
     writeFileSync(path.join(site, "sources", "broken.json"), "{");
-    const { status, stdout } = spawnSync("python3", [program, site], { encoding: "utf8" });
+    const { status, stdout } = ask(site);
     expect(stdout).toMatch(agreed);
     expect(status).toBe(0);
   });
