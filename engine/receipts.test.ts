@@ -51,24 +51,35 @@ open("plot.svg", "w").write("".join(bar(int(row["people"])) for row in rows))
 open("table.csv", "w").write("city,share\\n" + "".join(f"{r['city']},{int(r['people'])*100//total}\\n" for r in rows))
 `;
 
-const accepted = path.join(scratch, "accepted");
+/** Lays out what `make` leaves in an empty folder, which it does only the first time. */
+function layOut(name: string, make: () => void): void {
+  const kept = path.join(scratch, name);
+  if (!existsSync(kept)) {
+    make();
+    cpSync(folder, kept, { recursive: true });
+  }
+  cpSync(kept, folder, { recursive: true });
+}
 
-/** Lays out a project whose result is accepted; it is made once. */
+function emptyProject(): void {
+  layOut("empty", () => expect(receipts("init").status).toBe(0));
+}
+
 function acceptedProject(): void {
-  if (!existsSync(accepted)) {
+  layOut("accepted", () => {
     project();
     expect(receipts("accept").status).toBe(0);
-    cpSync(folder, accepted, { recursive: true });
-  }
-  cpSync(accepted, folder, { recursive: true });
+  });
 }
 
 function project(): void {
-  write("cities.csv", table);
-  write("people.py", script);
-  write("shapes.py", "def bar(height): return f'<rect height=\"{height}\"/>'\n");
-  receipts("init");
-  receipts("add", "cities/people", "--", "python3", "people.py", "cities.csv");
+  layOut("added", () => {
+    emptyProject();
+    write("cities.csv", table);
+    write("people.py", script);
+    write("shapes.py", "def bar(height): return f'<rect height=\"{height}\"/>'\n");
+    receipts("add", "cities/people", "--", "python3", "people.py", "cities.csv");
+  });
 }
 
 describe("from an empty folder to a result that stays true", () => {
@@ -123,8 +134,8 @@ describe("only what changed is executed", () => {
   const result = () => read("artifacts/now/clock/stdout.txt");
 
   test("until its files, its command or its results do", () => {
+    emptyProject();
     write("cities.csv", table);
-    receipts("init");
     receipts("add", "now/clock", "--reads", "cities.csv", ...clock);
     const first = result();
     receipts("rerun");
@@ -142,8 +153,8 @@ describe("only what changed is executed", () => {
   });
 
   test("a run that failed is tried again", () => {
+    emptyProject();
     write("job.py", "import time; print(time.time_ns())\n");
-    receipts("init");
     receipts("add", "now/clock", "--", "python3", "job.py");
     write("job.py", `${read("job.py")}exit(3)\n`);
     expect(receipts("rerun").said).toContain("1 fail");
@@ -153,7 +164,7 @@ describe("only what changed is executed", () => {
   });
 
   test("a result that depends on a clock cannot be accepted", () => {
-    receipts("init");
+    emptyProject();
     receipts("add", "now/clock", ...clock);
     const { status, said } = receipts("accept");
     expect([status, said]).toEqual([1, expect.stringContaining("in a second execution")]);
@@ -212,8 +223,8 @@ describe("what cannot be done is refused, and nothing is written", () => {
       "changes cities.csv",
     ],
   ] as const)("add: %s", ([, args, sentence]) => {
+    emptyProject();
     write("cities.csv", table);
-    receipts("init");
     const before = read("deploy-manifest.json");
     const { status, said } = receipts("add", ...args);
     expect([status, said]).toEqual([2, expect.stringContaining(sentence)]);
