@@ -15,20 +15,18 @@ const transfer = (id: string, amount: number | bigint | string) => ({
   input: { source: "A", target: "B", amount },
 });
 
-test("the example of PACKAGE.md has no type that is wrong, and prints what is said below it", () => {
+// tests/packages.test.ts checks its types, against those that the package ships.
+test("the example of PACKAGE.md prints what is said below it", () => {
   mkdirSync("build", { recursive: true });
   const folder = mkdtempSync("build/yichus-door-");
   try {
     const readme = readFileSync("solver/PACKAGE.md", "utf8");
     const example = join(folder, "example.ts");
     writeFileSync(example, /```ts\n([\s\S]*?)```/.exec(readme)?.[1] ?? "");
-    const run = (args: readonly string[], cwd: string) =>
-      spawnSync(process.execPath, args, { cwd, encoding: "utf8" });
-    const flags =
-      "--ignoreConfig --checkers 1 --noEmit --strict --module nodenext --target es2024 --types node --skipLibCheck --allowImportingTsExtensions --resolveJsonModule";
-    const compiler = "node_modules/typescript-native/bin/tsc";
-    expect(run([compiler, ...flags.split(" "), example], ".").stdout).toBe("");
-    const { stdout, stderr } = run([resolve(example)], "content/demos/admission");
+    const { stdout, stderr } = spawnSync(process.execPath, [resolve(example)], {
+      cwd: "content/demos/admission",
+      encoding: "utf8",
+    });
     expect(stderr).toBe("");
     const said = stdout.split("\n");
     expect(said).toEqual(["rent admitted ", expect.stringMatching(/^gift deferred gift is /), ""]);
