@@ -223,18 +223,7 @@ const rows: readonly Row[] = [
   ],
 ];
 
-describe("a file that is not what it should be", () => {
-  test.each(rows)("%s", (_, command, content, sentence) => {
-    const { status, out, err } = run(command(write("file", content)));
-    expect(err).toContain(sentence);
-    expect(err.length).toBeLessThan(10_000);
-    // biome-ignore lint/suspicious/noControlCharactersInRegex: that is what must not be there.
-    expect(err).not.toMatch(/[\u0000-\u0008\u000e-\u001f\u202a-\u202e\u2066-\u2069]|\n {4}at /);
-    expect({ status, out }).toEqual({ status: 2, out: "" });
-    expect(existsSync(path.join(folder, "result.json"))).toBe(false);
-  });
-});
-
+// First, since only a command that ends well leaves its bytecode for the later ones.
 describe("a JSON text with a byte order mark", () => {
   test.each([
     ["a batch", admit, operation('{"source": "alice", "target": "bob", "amount": "1"}')],
@@ -253,6 +242,18 @@ describe("a JSON text with a byte order mark", () => {
     });
     expect(results[0]?.err).toBe("");
     expect(results[1]).toEqual(results[0]);
+  });
+});
+
+describe("a file that is not what it should be", () => {
+  test.each(rows)("%s", (_, command, content, sentence) => {
+    const { status, out, err } = run(command(write("file", content)));
+    expect(err).toContain(sentence);
+    expect(err.length).toBeLessThan(10_000);
+    // biome-ignore lint/suspicious/noControlCharactersInRegex: that is what must not be there.
+    expect(err).not.toMatch(/[\u0000-\u0008\u000e-\u001f\u202a-\u202e\u2066-\u2069]|\n {4}at /);
+    expect({ status, out }).toEqual({ status: 2, out: "" });
+    expect(existsSync(path.join(folder, "result.json"))).toBe(false);
   });
 });
 
