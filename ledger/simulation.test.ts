@@ -1,37 +1,49 @@
+import pg from "pg";
 import { afterAll, expect, test } from "vitest";
 import { installations, startServer } from "../scripts/servers/postgres.ts";
+import { migrationSources } from "./migrations/sources.ts";
+import { migrate } from "./store/migrate.ts";
 import { openPglite } from "./store/pglite.ts";
 import { openPostgres } from "./store/postgres.ts";
 import { retrying } from "./store/retry.ts";
 import { disconnecting, stopping } from "./testing/fault.ts";
 import { ledgersOn } from "./testing/fresh-ledger.ts";
-import { simulate } from "./testing/simulate.ts";
+import { wrongWithLedger } from "./testing/judge.ts";
+import { simulate, simulateGroup } from "./testing/simulate.ts";
 
 const SEEDS = 150;
 const [installation] = await installations();
 const server = installation === undefined ? undefined : await startServer(installation);
 afterAll(() => server?.stop());
 
-/** Fifteen groups to a ledger: fresh tables for each would be most of the time. */
+/** Fifteen groups to a ledger: a new one for each would be most of the time. */
 const PER_LEDGER = 15;
 
 test.runIf(server !== undefined)(
   `${SEEDS} made-up groups on a server whose clients die: nothing is lost or counted twice`,
   async () => {
-    const engine = await openPostgres(server?.url() ?? "");
-    const ledgers = ledgersOn(() => retrying(engine), "simulated");
+    const open = (database: string) => openPostgres(server?.url("postgres", database) ?? "");
+    const template = await open("template1");
+    expect((await migrate(template, migrationSources)).ok).toBe(true);
+    await template.close();
+    const maker = new pg.Client(server?.url());
+    await maker.connect();
     const fault = disconnecting();
-    let ledger = await ledgers.fresh();
-    for (let seed = 1; seed <= SEEDS; seed += 1) {
-      if (seed % PER_LEDGER === 0) ledger = await ledgers.fresh();
-      const result = await simulate(ledger, `seed ${seed}`, fault);
-      expect(result.wrong, `npm run simulate -- --seed ${seed}`).toEqual([]);
+    for (let first = 1; first <= SEEDS; first += PER_LEDGER) {
+      await maker.query(`create database from_${first} strategy file_copy`);
+      const ledger = retrying(await open(`from_${first}`));
+      for (let seed = first; seed < first + PER_LEDGER; seed += 1) {
+        const { wrong } = await simulateGroup(ledger, `seed ${seed}`, fault);
+        expect(wrong, `npm run simulate -- --seed ${seed}`).toEqual([]);
+      }
+      expect(await wrongWithLedger(ledger), `${PER_LEDGER} seeds from ${first} on`).toEqual([]);
+      await ledger.close();
     }
     expect(fault.struck?.()).toBeGreaterThan(SEEDS);
-    const killed = `select sessions_killed > ${SEEDS} as many from pg_stat_database where datname = current_database()`;
-    const [row] = await engine.transaction("owner", (session) => session.query(killed));
-    expect(row, "the server has ended connections").toEqual({ many: true });
-    await engine.close();
+    const killed = `select sum(sessions_killed) > ${SEEDS} as many from pg_stat_database`;
+    const { rows } = await maker.query(killed);
+    expect(rows, "the server has ended connections").toEqual([{ many: true }]);
+    await maker.end();
   },
 );
 

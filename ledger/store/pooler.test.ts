@@ -3,7 +3,8 @@ import { findPgbouncer, startPooler } from "../../scripts/servers/pgbouncer.ts";
 import { installations, startServer } from "../../scripts/servers/postgres.ts";
 import { disconnecting } from "../testing/fault.ts";
 import { ledgersOn } from "../testing/fresh-ledger.ts";
-import { simulate } from "../testing/simulate.ts";
+import { wrongWithLedger } from "../testing/judge.ts";
+import { simulateGroup } from "../testing/simulate.ts";
 import { concurrencyConformance } from "./concurrency.conformance.ts";
 import type { Database, Session } from "./database.ts";
 import { openPostgres } from "./postgres.ts";
@@ -63,8 +64,10 @@ describe.skipIf(program === undefined || installation === undefined)(
       const ledger = await ledgersOn(() => retrying(engine), "pooled").fresh();
       const fault = disconnecting();
       for (let seed = 1; seed <= 10; seed += 1) {
-        expect((await simulate(ledger, `pooled ${seed}`, fault)).wrong, `seed ${seed}`).toEqual([]);
+        const { wrong } = await simulateGroup(ledger, `pooled ${seed}`, fault);
+        expect(wrong, `seed ${seed}`).toEqual([]);
       }
+      expect(await wrongWithLedger(ledger)).toEqual([]);
       expect(fault.struck?.()).toBeGreaterThan(10);
       await engine.close();
     });

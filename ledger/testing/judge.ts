@@ -13,17 +13,21 @@ export type Wrong = {
   readonly what: string;
 };
 
+/** Returns what verify finds in a ledger, in any of its groups. */
+export async function wrongWithLedger(database: Database): Promise<readonly Wrong[]> {
+  const verification = await verifyLedger(database);
+  return all("verify", findingCount(verification) === 0 ? [] : [JSON.stringify(verification)]);
+}
+
 /**
- * Checks a ledger that received each fact at least once. Returns nothing if no fact is lost or doubled, verify
- * finds nothing and rebuild changes nothing.
+ * Checks a group that received each fact at least once. Returns nothing if no fact is lost, doubled, waiting or
+ * parked, and rebuild changes nothing.
  */
-export async function wrongWith(
+export async function wrongWithGroup(
   database: Database,
   group: string,
   facts: readonly Event[],
 ): Promise<readonly Wrong[]> {
-  const verification = await verifyLedger(database);
-  const findings = findingCount(verification);
   const { changed } = await rebuildBalances(database, group);
   const { keys, balances, waiting } = await database.transaction("snapshot", async (session) => ({
     keys: await session.query(
@@ -35,7 +39,8 @@ export async function wrongWith(
       [group],
     ),
     waiting: await session.query(
-      "select event_id::text as event from waiting_events where group_id = $1::uuid",
+      `select event_id::text as event from waiting_events where group_id = $1::uuid
+       union all select event_id::text from parked_events where group_id = $1::uuid`,
       [group],
     ),
   }));
@@ -48,11 +53,9 @@ export async function wrongWith(
     ]),
   );
   const [found, expected] = [sumsText(sums), sumsText(expectedBalances(facts))];
-  const all = (how: Wrong["how"], whats: readonly string[]) => whats.map((what) => ({ how, what }));
   return [
     ...all("lost", without(due, there)),
     ...all("doubled", without(there, due)),
-    ...all("verify", findings === 0 ? [] : [JSON.stringify(verification)]),
     ...all(
       "rebuild",
       changed.map(({ member, currency }) => `${member} ${currency}`),
@@ -63,6 +66,10 @@ export async function wrongWith(
     ),
     ...all("balance", [...without(expected, found), ...without(found, expected)]),
   ];
+}
+
+function all(how: Wrong["how"], whats: readonly string[]): readonly Wrong[] {
+  return whats.map((what) => ({ how, what }));
 }
 
 /** Returns the multiset difference. */

@@ -8,7 +8,7 @@ import { readStatus } from "../reads/status.ts";
 import type { Database } from "../store/database.ts";
 import type { Fault } from "./fault.ts";
 import type { Wrong } from "./judge.ts";
-import { wrongWith } from "./judge.ts";
+import { wrongWithGroup, wrongWithLedger } from "./judge.ts";
 import type { Experience } from "./people.ts";
 import { peopleAtWork } from "./people.ts";
 import { madeUp } from "./simulation.ts";
@@ -30,6 +30,17 @@ export async function simulate(
   fault: Fault,
   work: typeof peopleAtWork = peopleAtWork,
 ): Promise<SimulationResult> {
+  const result = await simulateGroup(ledger, seed, fault, work);
+  return { ...result, wrong: [...result.wrong, ...(await wrongWithLedger(ledger))] };
+}
+
+/** Like `simulate`, for a caller who verifies the ledger once after many groups. */
+export async function simulateGroup(
+  ledger: Database,
+  seed: string,
+  fault: Fault,
+  work: typeof peopleAtWork = peopleAtWork,
+): Promise<SimulationResult> {
   const random = seededBits(seed);
   const { events, facts } = madeUp(random);
   const clock = { at: Date.parse("2026-10-03T10:00:00.000Z") };
@@ -41,7 +52,7 @@ export async function simulate(
   return {
     events: facts.length,
     ...experience,
-    wrong: await wrongWith(ledger, events.groups[0]?.id ?? "", facts),
+    wrong: await wrongWithGroup(ledger, events.groups[0]?.id ?? "", facts),
   };
 }
 
