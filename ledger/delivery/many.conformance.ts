@@ -6,8 +6,7 @@ import { describe, expect, test } from "vitest";
 import { verifyLedger } from "../audit/verify.ts";
 import { stampsFor } from "../journal/stamps.ts";
 import { seededBits } from "../journal/uuidv7.ts";
-import type { Database } from "../store/database.ts";
-import { rowText } from "../store/row.ts";
+import type { Database, Row } from "../store/database.ts";
 import type { Ledgers } from "../testing/fresh-ledger.ts";
 import { madeUp } from "../testing/simulation.ts";
 import { expense, id, story, testStamps } from "../testing/story.ts";
@@ -33,17 +32,15 @@ const TABLES = {
   write_offs: "*",
 };
 
-async function kept(ledger: Database): Promise<readonly (readonly unknown[])[]> {
-  return ledger.transaction("owner", async (session) => {
-    const tables: (readonly unknown[])[] = [];
-    for (const [table, columns] of Object.entries(TABLES)) {
-      const rows = await session.query(
-        `select ${columns} from ${table} as kept order by kept::text`,
-      );
-      tables.push([table, ...rows.map((row) => JSON.stringify(rowText(row)))]);
-    }
-    return tables;
-  });
+/** Returns the rows of each table as one text, a row a line: that is quicker to fetch and to compare. */
+function kept(ledger: Database): Promise<readonly Row[]> {
+  const texts = Object.entries(TABLES).map(
+    ([table, columns]) => `(
+      select string_agg(line, E'\\n' order by line collate "C")
+      from (select kept::text as line from (select ${columns} from ${table}) as kept) as lines
+    ) as ${table}`,
+  );
+  return ledger.transaction("owner", (session) => session.query(`select ${texts.join()}`));
 }
 
 /** What happened to some groups, with what messengers do to it: lost, told twice, out of order, too much. */
