@@ -221,7 +221,8 @@ create role reader login`,
     made += 1;
     const name = `state_${made}`;
     const template = ledger === undefined ? "template1" : await templateAt(ledger);
-    await sql(server, "postgres", `create database ${name} owner owner template ${template}`);
+    const copy = `create database ${name} owner owner template ${template} strategy file_copy`;
+    await sql(server, "postgres", copy);
     if (script !== undefined) await sql(server, name, script.replaceAll("DATABASE", name));
     return name;
   }
