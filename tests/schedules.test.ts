@@ -43,9 +43,22 @@ expect((await migrate(database, migrationSources)).ok).toBe(true);
 
 const demos = new URL("../content/demos/interleaving/", import.meta.url);
 
-type Demo = { readonly model: Model; readonly database: ScenarioDatabase };
+type Demo = {
+  readonly model: Model;
+  readonly database: ScenarioDatabase;
+  /** The steps of every whole interleaving. */
+  readonly schedules: readonly (readonly InterleavingStep[])[];
+};
+
+const known = new Map<string, Demo>();
 
 function demoOf(name: string, scenario: string): Demo {
+  const demo = known.get(`${name}/${scenario}`) ?? readDemo(name, scenario);
+  known.set(`${name}/${scenario}`, demo);
+  return demo;
+}
+
+function readDemo(name: string, scenario: string): Demo {
   const read = (file: string): string => readFileSync(new URL(`${name}/${file}`, demos), "utf8");
   const sources = [`${name}.bosatsu`, `${name}.properties.bosatsu`].map((path) => ({
     path,
@@ -54,7 +67,13 @@ function demoOf(name: string, scenario: string): Demo {
   const text = read(`${scenario}.json`);
   const statements = databaseOf(text);
   if (statements === undefined) throw new Error(`${scenario} has no database`);
-  return { model: modelOf(compile(sources), sources, text), database: statements };
+  const model = modelOf(compile(sources), sources, text);
+  const schedules = [...interleavings(model)].map((order) => {
+    const { steps, ended } = simulate(model, order);
+    expect(ended).toBe(true);
+    return steps;
+  });
+  return { model, database: statements, schedules };
 }
 
 /** Every whole interleaving of a small model, by trying who can step next. */
@@ -104,11 +123,8 @@ const all = [
 describe("the server does what the model does, step by step, in every interleaving", () => {
   test.each(all)("%s: %s has %i", async (name, scenario, count) => {
     const demo = demoOf(name, scenario);
-    const orders = [...interleavings(demo.model)];
-    expect(orders).toHaveLength(count);
-    for (const order of orders) {
-      const { steps, ended } = simulate(demo.model, order);
-      expect(ended).toBe(true);
+    expect(demo.schedules).toHaveLength(count);
+    for (const steps of demo.schedules) {
       const { difference } = await execute(demo, steps);
       const ids = steps.map(({ operation }) => operation);
       expect({ ids, difference }).toEqual({ ids, difference: undefined });
@@ -141,10 +157,8 @@ describe("one connection, as in a page, does what the model does where no transa
   ] as const;
 
   test.each(onOne)("%s: %s has %i", async (name, scenario, count) => {
-    const { model, database: statements } = demoOf(name, scenario);
-    const schedules = [...interleavings(model)]
-      .map((order) => simulate(model, order).steps)
-      .filter((steps) => secondConnection(steps, statements) === undefined);
+    const { schedules: every, database: statements } = demoOf(name, scenario);
+    const schedules = every.filter((steps) => secondConnection(steps, statements) === undefined);
     expect(schedules).toHaveLength(count);
     const { take } = await one;
     for (const steps of schedules) {
@@ -186,8 +200,8 @@ describe("one connection, as in a page, does what the model does where no transa
 describe("a server that does otherwise is noticed", () => {
   const differences = async (demo: Demo): Promise<readonly string[]> => {
     const found = new Set<string>();
-    for (const order of interleavings(demo.model)) {
-      const { difference } = await execute(demo, simulate(demo.model, order).steps);
+    for (const steps of demo.schedules) {
+      const { difference } = await execute(demo, steps);
       if (difference !== undefined) found.add(difference.replace(/^step \d+, /, ""));
     }
     return [...found].sort();

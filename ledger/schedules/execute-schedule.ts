@@ -29,6 +29,9 @@ export type Execution = {
 /** A statement counts as blocked after this many consecutive polls. */
 const looksMax = 50;
 
+/** How many milliseconds a step that should go on runs before the first poll. */
+const firstLookMs = 20;
+
 /** Turns a wait that polling cannot detect into a failure. */
 const statementLimit = "set statement_timeout to '20s'";
 
@@ -112,6 +115,11 @@ async function take(stage: Stage, scheduled: Scheduled): Promise<string | undefi
   }
   const actor = actorCalled(actors, scheduled.operation);
   actor.trying ??= begin(stage, actor);
+  // Most steps end at once, and the server need not be asked about them.
+  await Promise.race([
+    actor.trying.end,
+    new Promise((resolve) => setTimeout(resolve, firstLookMs)),
+  ]);
   if (!(await hasEnded(observer, actor, looksMax))) return "should go on, and waits";
   const { fault } = actor.trying;
   actor.trying = undefined;
