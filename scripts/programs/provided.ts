@@ -1,6 +1,7 @@
 import path from "node:path";
 import type { NodeProgram } from "receipts/runs/starting/program.ts";
 import type { Provided } from "receipts/runs/starting/provided.ts";
+import { installations } from "../servers/postgres.ts";
 import { openRequirements } from "../servers/requirements.ts";
 import { bundles, isProgram, programReads } from "./bundle.ts";
 import { placeBundle } from "./kept-bundles.ts";
@@ -16,7 +17,7 @@ export const provided: Provided = {
     });
     return new Map(await Promise.all(made));
   },
-  requirements: openRequirements,
+  requirements: () => openRequirements(installations, { fromKept: true }),
 };
 
 /** Returns how a bundle of ours is started by the engine. */

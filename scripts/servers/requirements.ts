@@ -7,16 +7,22 @@ import {
   startServer,
 } from "./postgres.ts";
 
-/** Opens requirements: servers start from copies of one empty cluster, which is made when asked for. */
-export function openRequirements(find: typeof installations = installations): Requirements {
-  let made: { readonly installation: Installation; readonly cluster: Cluster } | undefined;
+/**
+ * Opens requirements: servers start from copies of one empty cluster, which is made when asked for. With
+ * `fromKept` it is the one that a checkout keeps from run to run.
+ */
+export function openRequirements(
+  find: typeof installations = installations,
+  { fromKept = false }: { readonly fromKept?: boolean } = {},
+): Requirements {
+  let made: { readonly installation: Installation; readonly cluster?: Cluster } | undefined;
   const cluster = async () => {
     const [installation] = await find();
     if (installation === undefined) {
       throw new Unavailable("this machine has no PostgreSQL, neither from npm nor of its own");
     }
     // Nothing is awaited from here on, so that two runs do not both make one.
-    made ??= { installation, cluster: makeCluster(installation) };
+    made ??= fromKept ? { installation } : { installation, cluster: makeCluster(installation) };
     return made;
   };
   return {
@@ -36,6 +42,6 @@ export function openRequirements(find: typeof installations = installations): Re
         await server.stop();
       }
     },
-    close: () => made?.cluster.remove(),
+    close: () => made?.cluster?.remove(),
   };
 }
