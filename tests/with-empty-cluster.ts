@@ -1,15 +1,12 @@
 import { registerHooks } from "node:module";
-import { inRoot } from "../scripts/paths.ts";
 
 // Loaded before the tests. It gives the ledger the cluster that its bundles start from, since initdb takes
 // longer than most tests.
 
-const program = inRoot("scripts", "programs", "print-empty-cluster.ts");
-const source = `import { execFileSync } from "node:child_process";
-  const options = { env: { TZ: "UTC" }, maxBuffer: 2 ** 26 };
+const maker = new URL("../scripts/programs/empty-cluster.ts", import.meta.url);
+const source = `import { emptyClusterTar } from ${JSON.stringify(maker)};
   let made;
-  export const emptyCluster = async () =>
-    (made ??= new Blob([execFileSync(process.execPath, [${JSON.stringify(program)}], options)]));`;
+  export const emptyCluster = () => (made ??= emptyClusterTar().then((tar) => new Blob([tar])));`;
 
 registerHooks({
   load: (url, context, next) =>

@@ -1,13 +1,13 @@
-import { execFile, spawn } from "node:child_process";
-import { once } from "node:events";
+import { execFile } from "node:child_process";
 import { existsSync, realpathSync } from "node:fs";
-import { mkdir, open, rename } from "node:fs/promises";
+import { mkdir, rename, writeFile } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
 import { promisify } from "node:util";
 import { writeWhole } from "@receipts/disk/write.ts";
 import { type BuildOptions, build, type Plugin } from "esbuild";
 import { cachedFrom, sources } from "../cache.ts";
 import { inRoot, root } from "../paths.ts";
+import { emptyClusterTar } from "./empty-cluster.ts";
 
 /** The programs that a manifest row may name, each with what it must find at run time. */
 const entryPoints = {
@@ -176,27 +176,10 @@ function asAscii(text: string): string {
   );
 }
 
-/**
- * Makes the cluster in a child process. The file appears whole or not at all, since another
- * build may be reading it. Throws when it could not be made.
- */
+/** Writes the cluster whole or not at all, since another build may be reading it. Throws when it cannot. */
 async function writeEmptyCluster(folder: string): Promise<void> {
   const target = join(folder, clusterName);
   const unfinished = `${target}.${process.pid}`;
-  const file = await open(unfinished, "w");
-  try {
-    const child = spawn(
-      process.execPath,
-      [inRoot("scripts", "programs", "print-empty-cluster.ts")],
-      {
-        env: { TZ: "UTC" },
-        stdio: ["ignore", file.fd, "inherit"],
-      },
-    );
-    const [code] = await once(child, "close");
-    if (code !== 0) throw new Error(`the empty cluster could not be made: exit status ${code}`);
-  } finally {
-    await file.close();
-  }
+  await writeFile(unfinished, await emptyClusterTar());
   await rename(unfinished, target);
 }

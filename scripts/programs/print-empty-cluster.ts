@@ -1,7 +1,5 @@
-import { readFileSync } from "node:fs";
 import { setFlagsFromString } from "node:v8";
-import { cached, sources } from "../cache.ts";
-import { inRoot } from "../paths.ts";
+import { keptOr } from "./empty-cluster.ts";
 
 // A program, started with nothing but the time zone UTC: writes a PostgreSQL cluster, as initdb makes one, to
 // standard output as a tar. It is made once and kept, since it depends on nothing but the engine, Node and
@@ -26,11 +24,7 @@ const shrinking = [
   "checkpoint",
 ];
 
-const inputs = [
-  readFileSync(inRoot("node_modules/@electric-sql/pglite/package.json")),
-  ...sources("scripts/programs/{print-empty-cluster,stand-still}.ts"),
-];
-process.stdout.write(await cached(inputs, makeCluster), () => process.exit(0));
+process.stdout.write(await keptOr(makeCluster), () => process.exit(0));
 
 async function makeCluster(): Promise<Uint8Array> {
   setFlagsFromString("--no-wasm-tier-up");
