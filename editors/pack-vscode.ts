@@ -1,9 +1,9 @@
 import { mkdir, readFile, writeFile } from "node:fs/promises";
 import path from "node:path";
-import { parseArgs } from "node:util";
 import { build } from "esbuild";
 import { strToU8, zipSync } from "fflate";
 import { say } from "receipts/terminal.ts";
+import { readArguments } from "../scripts/arguments.ts";
 import { installWhereUsed } from "../scripts/dependencies/install-where-used.ts";
 import { inRoot } from "../scripts/paths.ts";
 import { bosatsuTokens } from "../site/highlight/bosatsu-tokens.ts";
@@ -20,7 +20,7 @@ Exit status: 0 made; anything else, not.`;
 
 const folder = path.join(import.meta.dirname, "vscode");
 
-const { values } = parseArgs({
+const { values } = readArguments("vscode", {
   options: { help: { type: "boolean", short: "h", default: false } },
 });
 if (values.help) say(usage);

@@ -1,7 +1,7 @@
-import { parseArgs } from "node:util";
 import { accept, isWorkflow } from "receipts/commands/accept.ts";
 import { UnreadableManifest } from "receipts/runs/manifest-file.ts";
 import { complain, say } from "receipts/terminal.ts";
+import { readArguments } from "./arguments.ts";
 import { provided } from "./programs/provided.ts";
 
 const usage = `npm run accept [-- ID ...] [-- --preview]
@@ -18,7 +18,7 @@ line in accepted/.
 
 Exit status: 0 written; 1 a run did not finish as declared, nothing was written; 2 could not run.`;
 
-const { values, positionals } = parseArgs({
+const { values, positionals } = readArguments("accept", {
   allowPositionals: true,
   options: {
     preview: { type: "boolean", default: false },

@@ -1,8 +1,8 @@
-import { parseArgs } from "node:util";
 import { auditText, placeOf, trustedDigests } from "receipts/audit/audit.mjs";
 import { auditFurther, type TrustedDigests } from "receipts/audit/audit-further.ts";
 import { reportAudit, uncachedPlace, waitForClean } from "receipts/audit/live.ts";
 import { complain, say } from "receipts/terminal.ts";
+import { readArguments } from "./arguments.ts";
 import { certificateCheck } from "./audit/certificates.ts";
 import { provided } from "./programs/provided.ts";
 
@@ -29,7 +29,7 @@ certificates inside the results with \`yichus verify-certificate\`. What was not
 
 Exit status: 0 clean; 1 something was found; 2 it could not be audited, or not wholly.`;
 
-const { values, positionals } = parseArgs({
+const { values, positionals } = readArguments("audit", {
   allowPositionals: true,
   options: {
     rerun: { type: "boolean", default: false },

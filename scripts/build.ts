@@ -1,6 +1,5 @@
 import { mkdir, rm, writeFile } from "node:fs/promises";
 import path from "node:path";
-import { parseArgs } from "node:util";
 import * as core from "@actions/core";
 import { encodeBuilders } from "@receipts/formats/builders.ts";
 import { encodeDeployDiff } from "@receipts/formats/deploy-diff.ts";
@@ -23,6 +22,7 @@ import { canPublish, explanation, reportToWorkflow, tally } from "receipts/runs/
 import { type Rerun, rerunAll, writeAll } from "receipts/runs/rerun-all.ts";
 import { joinShards } from "receipts/runs/shards.ts";
 import { complain, say } from "receipts/terminal.ts";
+import { readArguments } from "./arguments.ts";
 import { checkSite, type SiteProblem } from "./pages/check-site.ts";
 import { type KeptFiles, keepFiles } from "./pages/kept-files.ts";
 import { renderUnlessUnchanged } from "./pages/last-rendering.ts";
@@ -71,7 +71,7 @@ const base = (process.env["RECEIPTS_BASE"] ?? "/").replace(/\/*$/, "/");
 /** A workflow shows ten annotations a step; the log has them all. */
 const annotationsMax = 9;
 
-const { values } = parseArgs({
+const { values } = readArguments("build", {
   options: {
     out: { type: "string", default: "dist" },
     all: { type: "boolean", default: false },

@@ -1,8 +1,8 @@
 import { spawnSync } from "node:child_process";
-import { parseArgs } from "node:util";
 import { parsedJson } from "receipts/runs/differences.ts";
 import { complain, say } from "receipts/terminal.ts";
 import * as z from "zod";
+import { readArguments } from "./arguments.ts";
 import { bytesIn, checkedIn, type Dependencies, dependencies } from "./dependencies/direct.ts";
 import { movingRequestsHere } from "./dependencies/moving-requests.ts";
 import { inRoot } from "./paths.ts";
@@ -17,7 +17,7 @@ what came with them, what runs when they are installed, and the advisories that 
 
 Exit status: 0 none of these; 1 one of them, or there are advisories.`;
 
-const { values } = parseArgs({
+const { values } = readArguments("deps", {
   options: {
     check: { type: "boolean", default: false },
     help: { type: "boolean", short: "h", default: false },

@@ -1,4 +1,3 @@
-import { parseArgs } from "node:util";
 import { dev } from "astro";
 import { readersOf, rerunEdited, staleRuns } from "receipts/developing/rerun-edited.ts";
 import { watchFiles } from "receipts/developing/watch-files.ts";
@@ -7,6 +6,7 @@ import type { Judged } from "receipts/runs/compare.ts";
 import { readManifest } from "receipts/runs/manifest-file.ts";
 import { explanation, progressLine } from "receipts/runs/report.ts";
 import { complain, say } from "receipts/terminal.ts";
+import { readArguments } from "./arguments.ts";
 import { livePages } from "./developing/live-pages.ts";
 import { provided } from "./programs/provided.ts";
 
@@ -18,7 +18,7 @@ as it should is told here and on the page, which keeps its last good result.
 
 A change in solver/ or ledger/ takes effect when a run is next executed.`;
 
-const { values } = parseArgs({
+const { values } = readArguments("dev", {
   options: {
     port: { type: "string", default: "4321" },
     help: { type: "boolean", short: "h", default: false },

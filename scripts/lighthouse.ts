@@ -1,9 +1,10 @@
 import { execFile } from "node:child_process";
 import { mkdir, writeFile } from "node:fs/promises";
 import path from "node:path";
-import { parseArgs, promisify } from "node:util";
+import { promisify } from "node:util";
 import { complain, say } from "receipts/terminal.ts";
 import { z } from "zod";
+import { readArguments } from "./arguments.ts";
 import { findOrInstallBrowser } from "./browser.ts";
 import { installWhereUsed } from "./dependencies/install-where-used.ts";
 import { pageKinds } from "./pages/page-kinds.ts";
@@ -41,7 +42,7 @@ const reportSchema = z.object({
   audits: z.record(z.string(), z.object({ title: z.string(), score: z.number().nullable() })),
 });
 
-const { values } = parseArgs({
+const { values } = readArguments("lighthouse", {
   options: {
     runs: { type: "string", default: "5" },
     only: { type: "string", default: "" },

@@ -1,7 +1,7 @@
 import { spawn } from "node:child_process";
 import { mkdirSync, writeFileSync } from "node:fs";
-import { parseArgs } from "node:util";
 import { complain, say } from "receipts/terminal.ts";
+import { readArguments } from "./arguments.ts";
 import { type KernelOnDisk, kernels, readKernel } from "./mutation/kernels.ts";
 import {
   type Outcome,
@@ -27,7 +27,7 @@ Exit status: 0 at least 90 % of the faults are noticed, and scripts/mutation/sur
 reason for every other one; 1 it is not so, and each fault is named; 2 a test fails without any fault,
 or scripts/mutation/kernels.ts names a test that does not exist.`;
 
-const { values, positionals } = parseArgs({
+const { values, positionals } = readArguments("mutation", {
   options: { help: { type: "boolean", short: "h", default: false } },
   allowPositionals: true,
 });

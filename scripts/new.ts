@@ -1,11 +1,11 @@
 import { existsSync } from "node:fs";
 import { mkdir, readdir, readFile, writeFile } from "node:fs/promises";
 import path from "node:path";
-import { parseArgs } from "node:util";
 import { encodeManifest, type Manifest } from "@receipts/formats/manifest.ts";
 import { inRoot, manifestPath } from "receipts/project.ts";
 import { readManifest } from "receipts/runs/manifest-file.ts";
 import { complain, say } from "receipts/terminal.ts";
+import { readArguments } from "./arguments.ts";
 import { demoPlan, type Plan, postPlan } from "./new/plan.ts";
 
 const usage = `npm run new -- post NAME [--run ID]
@@ -25,7 +25,7 @@ Exit status: 0 made; 2 nothing was made.`;
 process.exitCode = await makeNew();
 
 async function makeNew(): Promise<number> {
-  const { values, positionals } = parseArgs({
+  const { values, positionals } = readArguments("new", {
     allowPositionals: true,
     options: { run: { type: "string" }, help: { type: "boolean", short: "h", default: false } },
   });

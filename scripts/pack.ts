@@ -1,6 +1,6 @@
 import { mkdir, writeFile } from "node:fs/promises";
-import { parseArgs } from "node:util";
 import { say } from "receipts/terminal.ts";
+import { readArguments } from "./arguments.ts";
 import { astroPackage } from "./pack/astro-package.ts";
 import { enginePackage } from "./pack/engine-package.ts";
 import { programPackage } from "./pack/program-package.ts";
@@ -16,7 +16,7 @@ site that Astro builds.
 
 Exit status: 0 made; anything else, not.`;
 
-const { values } = parseArgs({
+const { values } = readArguments("pack", {
   options: { help: { type: "boolean", short: "h", default: false } },
 });
 if (values.help) {

@@ -1,8 +1,8 @@
-import { parseArgs } from "node:util";
 import { rerun } from "receipts/commands/rerun.ts";
 import { UnreadableManifest } from "receipts/runs/manifest-file.ts";
 import { readShard } from "receipts/runs/selection.ts";
 import { complain, say } from "receipts/terminal.ts";
+import { readArguments } from "./arguments.ts";
 import { provided } from "./programs/provided.ts";
 
 const usage = `npm run rerun [-- --only ID] [--shard I/N] [--twice] [--json]
@@ -20,7 +20,7 @@ accepted, and writes artifacts/.
 
 Exit status: 0 all good; 1 something is bad, failed or unknown; 2 could not run.`;
 
-const { values } = parseArgs({
+const { values } = readArguments("rerun", {
   options: {
     only: { type: "string" },
     shard: { type: "string" },

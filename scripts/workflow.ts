@@ -1,9 +1,9 @@
 import { chmodSync, mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import os from "node:os";
 import path from "node:path";
-import { parseArgs } from "node:util";
 import { removeAfterUs } from "receipts/runs/left-behind.ts";
 import { complain, say } from "receipts/terminal.ts";
+import { readArguments } from "./arguments.ts";
 import { dryRun } from "./workflow/dry-run.ts";
 import { workflowNames } from "./workflow/workflow-file.ts";
 
@@ -19,7 +19,7 @@ same steps, in fresh clones of the last commit. Jobs that sign, deploy or write 
 
 Exit status: 0 every job that can run here did well; 1 one did not; 2 there is no such workflow.`;
 
-const { values, positionals } = parseArgs({
+const { values, positionals } = readArguments("workflow", {
   allowPositionals: true,
   options: {
     job: { type: "string", multiple: true, default: [] },

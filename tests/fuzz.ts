@@ -1,6 +1,6 @@
-import { parseArgs } from "node:util";
 import { writeWhole } from "@receipts/disk/write.ts";
 import { encodeFuzz } from "@receipts/formats/hard-use.ts";
+import { readArguments } from "../scripts/arguments.ts";
 import { type Fuzzed, fuzz, type Subject } from "./fuzz/subject.ts";
 
 const usage = `npm run fuzz -- [--runs N] [--seed S] [--only WORDS] [--out FILE]
@@ -13,7 +13,7 @@ seeds give equal inputs.
 
 Exit status: 0 every input got a result or one clear error; 1 one did not, and is shown as small as it gets.`;
 
-const { values } = parseArgs({
+const { values } = readArguments("fuzz", {
   options: {
     runs: { type: "string", default: "1000" },
     seed: { type: "string", default: "1" },

@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
-import { parseArgs } from "node:util";
 import { encodeRace } from "@receipts/formats/race.ts";
 import { complain, say } from "receipts/terminal.ts";
+import { readArguments } from "../scripts/arguments.ts";
 import { inRoot } from "../scripts/paths.ts";
 import { parseRaceFile } from "../solver/race/file/parse-file.ts";
 import { raceFile } from "../solver/race/race-transactions.ts";
@@ -19,7 +19,7 @@ the machine does, there is one answer. A busy machine is the better test.
 
 Exit status: 0 each race has one result; 1 one has several; 2 there is no such race, or nothing to count.`;
 
-const { values, positionals } = parseArgs({
+const { values, positionals } = readArguments("races", {
   allowPositionals: true,
   options: {
     runs: { type: "string", default: "100" },

@@ -1,6 +1,6 @@
-import { parseArgs } from "node:util";
 import { writeWhole } from "@receipts/disk/write.ts";
 import { encodeFaults } from "@receipts/formats/hard-use.ts";
+import { readArguments } from "../scripts/arguments.ts";
 import { installations } from "../scripts/servers/postgres.ts";
 import { FAULTS } from "./faults/all.ts";
 import { type Outcome, runFault } from "./faults/run.ts";
@@ -17,7 +17,7 @@ written to a file; the page Benchmarks shows tests/results/faults.json.
 Exit status: 0 every seed holds; 1 one does not, and it is said which; 2 there is no such fault, or
 nothing here to try it on.`;
 
-const { values } = parseArgs({
+const { values } = readArguments("simulate", {
   options: {
     seeds: { type: "string", default: "1000" },
     seed: { type: "string" },

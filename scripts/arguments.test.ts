@@ -1,0 +1,29 @@
+import { spawnSync } from "node:child_process";
+import { readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { inRoot } from "./paths.ts";
+
+const { scripts } = JSON.parse(readFileSync(inRoot("package.json"), "utf8"));
+const ours = Object.entries<string>(scripts)
+  .filter(([, command]) => /^node \S+\.ts$/.test(command))
+  .map(([name, command]) => ({ name, file: inRoot(command.slice("node ".length)) }));
+
+test.each([
+  ["--unheard-of", "Unknown option '--unheard-of'"],
+  ["--only", "Option '--only <value>' argument missing"],
+  ["a.b", "Unexpected argument 'a.b'"],
+])("rerun %s: one sentence, status 2", (word, fault) => {
+  const ended = spawnSync(process.execPath, [inRoot("scripts", "rerun.ts"), word], {
+    encoding: "utf8",
+  });
+  const stderr = `rerun: ${fault}. \`npm run rerun -- --help\` tells what it takes.\n`;
+  expect(ended).toMatchObject({ status: 2, stdout: "", stderr });
+});
+
+test("every script that has options reads them so, under its own name", () => {
+  const others = ours.filter(
+    ({ name, file }) => !readFileSync(file, "utf8").includes(`readArguments("${name}"`),
+  );
+  // `test` hands its arguments on, `check` takes none, and `bench` has a reader and tests of its own.
+  expect(others.map(({ name }) => name)).toEqual(["test", "check", "bench"]);
+});
