@@ -4,6 +4,7 @@ import {
   chmodSync,
   copyFileSync,
   existsSync,
+  globSync,
   mkdtempSync,
   readdirSync,
   rmSync,
@@ -44,9 +45,16 @@ test("a file that is no race: exit 2, its line, and no result", () => {
   expect(existsSync(join(folder, "none.json"))).toBe(false);
 });
 
-test.concurrent.for(["SIGTERM", "SIGKILL"] as const)(
-  "%s leaves no server behind",
-  async (signal, { expect }) => {
+/** A signal, and its moment: so many milliseconds after this has appeared in the server's folder. */
+const stops = [
+  ["SIGINT", "while the cluster is made", "data", 0],
+  ["SIGTERM", "while the race runs", ".s.PGSQL.*", 2000],
+  ["SIGKILL", "while the race runs", ".s.PGSQL.*", 2000],
+] as const;
+
+test.concurrent.for(stops)(
+  "%s %s leaves no server behind",
+  async ([signal, , sign, milliseconds], { expect }) => {
     const temporary = mkdtempSync(join(tmpdir(), "race-"));
     // Under root the server runs as another user, who needs the rights that /tmp gives.
     chmodSync(temporary, 0o1777);
@@ -67,8 +75,8 @@ test.concurrent.for(["SIGTERM", "SIGKILL"] as const)(
     });
     const ended = once(child, "exit");
     const isThere = () => readdirSync(temporary).length > 0;
-    await expect.poll(isThere).toBe(true);
-    await new Promise((resolve) => setTimeout(resolve, 3000));
+    await expect.poll(() => globSync(`*/${sign}`, { cwd: temporary })).not.toEqual([]);
+    await new Promise((resolve) => setTimeout(resolve, milliseconds));
     expect(child.exitCode, "the race still runs").toBeNull();
     child.kill(signal);
     await ended;

@@ -26,7 +26,8 @@ const settings: Readonly<Record<string, string>> = {
 
 /**
  * A shell script that creates a cluster, starts the server, and removes both when standard input closes, as it
- * does however the parent process ends. On SIGQUIT the server kills its paused processes too.
+ * does however the parent process ends. On SIGQUIT the server kills its paused processes too. The signal is
+ * repeated, since a shell's background job ignores it until the server has set a handler.
  */
 const guard = `
 trap : HUP INT TERM
@@ -35,8 +36,7 @@ folder=$1 initdb=$2; shift 2
   --wal-segsize=1 </dev/null >/dev/null || { cd / && rm -rf "$folder"; exit 1; }
 "$@" </dev/null & server=$!
 cat >/dev/null
-kill -QUIT $server 2>/dev/null
-while kill -0 $server 2>/dev/null; do wait $server; done
+while kill -QUIT $server 2>/dev/null; do sleep 0.02; done
 cd / && rm -rf "$folder"`;
 
 /**
