@@ -36,7 +36,8 @@ const roomyHeap = [
 export function forShortVisits({ draws = true, optimises = true }: Visits = {}): readonly string[] {
   const compilers = optimises ? [] : ["--no-maglev", "--no-turbofan"];
   return [
-    `--js-flags=${[...forShortTests, ...roomyHeap, ...compilers].join(" ")}`,
+    // With commas: after a flag that it does not know, V8 drops all that only a space sets apart.
+    `--js-flags=${[...forShortTests, ...roomyHeap, ...compilers].join(",")}`,
     // Drawing and loading need no processes of their own, and a tab keeps its frame from page to page.
     "--in-process-gpu",
     "--enable-features=NetworkServiceInProcess2,RenderDocument:level/crashed-frame",
