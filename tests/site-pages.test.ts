@@ -81,10 +81,26 @@ describe("axe", () => {
       add("inside", "", add("ground", `${grey} color: var(--paper)`)).style.color = "var(--ink)";
       add("below", `${grey} color: var(--paper); height: 4rem`);
       add("above", "position: relative; top: -2rem");
+      const box = `${grey} color: light-dark(#eee, #222); height: 2rem; margin-bottom: 3rem;`;
+      add("outside", "position: relative; top: 2.5rem", add("box", box));
+      add("left", "visibility: visible", add("hidden", `${box} visibility: hidden`));
+      add("veiled", "background: light-dark(rgb(0 0 0 / 0.7), rgb(255 255 255 / 0.7))");
+      add("under", `${grey} color: var(--paper); display: inline; padding: 0 60% 4rem 0`);
+      const scrolling = add("scrolling", "position: relative; height: 4rem; overflow: auto");
+      scrolling.tabIndex = 0;
+      scrolling.textContent = "";
+      add("scrolled", "margin-top: 6rem", scrolling);
+      const sentence = add("sentence", "");
+      sentence.insertAdjacentHTML(
+        "beforeend",
+        ' and <a href="/">a</a> or <a id="bare" href="/">b</a>',
+      );
+      sentence.querySelector<HTMLElement>("#bare")?.style.setProperty("text-decoration", "none");
     });
     const found = await objectionsInBothColours(page, { within: ["main"] });
-    const ids = ["small", "faded", "inside", "above"];
-    expect(found.map((it) => it.match(/(?<=id=")\w+/g))).toEqual([ids, ids]);
+    const texts = ["small", "faded", "inside", "above", "outside", "left", "veiled", "scrolled"];
+    const ids = [texts, ["bare"]];
+    expect(found.map((it) => it.match(/(?<=id=")\w+/g))).toEqual([...ids, ...ids]);
   });
 });
 

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import type axe from "axe-core";
 import type { Page } from "playwright-core";
-import { measureAlikeTextsOnce } from "./alike-texts.ts";
+import { passOverPlainTexts } from "./plain-texts.ts";
 
 declare global {
   interface Window {
@@ -30,7 +30,7 @@ const colourRules = ["color-contrast", "link-in-text-block"];
 export async function readWithAxe(page: Page, options: AxeOptions = {}): Promise<axe.AxeResults> {
   if (await page.evaluate(() => window.axe === undefined)) await load(page);
   const restore = options.violationsOnly
-    ? await page.evaluateHandle<() => void>(`(${measureAlikeTextsOnce})(axe)`)
+    ? await page.evaluateHandle<() => void>(passOverPlainTexts)
     : undefined;
   const report = await page.evaluate(async ({ within, rules }) => {
     for (const it of document.querySelectorAll("details")) it.open = true;
