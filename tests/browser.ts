@@ -20,8 +20,6 @@ export type Visits = {
    * then: the mouse, the editor, `requestAnimationFrame`, an observer of sight or size.
    */
   readonly draws?: boolean;
-  /** With `false` no script is optimised: axe starts anew on each page, and ends before that has paid off. */
-  readonly optimises?: boolean;
 };
 
 /** Flags of V8: a heap with room for all that a short visit makes, which is then seldom collected. */
@@ -33,11 +31,10 @@ const roomyHeap = [
 ];
 
 /** Returns options for tests, which open many pages and stay on none. Benchmarks do without them. */
-export function forShortVisits({ draws = true, optimises = true }: Visits = {}): readonly string[] {
-  const compilers = optimises ? [] : ["--no-maglev", "--no-turbofan"];
+export function forShortVisits({ draws = true }: Visits = {}): readonly string[] {
   return [
     // With commas: after a flag that it does not know, V8 drops all that only a space sets apart.
-    `--js-flags=${[...forShortTests, ...roomyHeap, ...compilers].join(",")}`,
+    `--js-flags=${[...forShortTests, ...roomyHeap].join(",")}`,
     // Drawing and loading need no processes of their own, and a tab keeps its frame from page to page.
     "--in-process-gpu",
     "--enable-features=NetworkServiceInProcess2,RenderDocument:level/crashed-frame",

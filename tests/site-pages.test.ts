@@ -35,7 +35,7 @@ const kinds = [
 ] as const;
 
 const site = openedSite();
-const undrawn = openedSite({ draws: false, optimises: false });
+const undrawn = openedSite({ draws: false });
 const freshTab = sharedTab(site);
 
 describe("axe", () => {

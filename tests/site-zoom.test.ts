@@ -6,7 +6,7 @@ import { openedSite } from "./opened-site.ts";
 
 // What somebody sees who needs large letters: one page of each kind, loaded once.
 
-const site = openedSite({ draws: false, optimises: false });
+const site = openedSite({ draws: false });
 let page: Page;
 
 beforeAll(async () => {
