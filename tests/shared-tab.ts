@@ -1,11 +1,14 @@
-import type { BrowserContextOptions, Page } from "playwright-core";
+import type { BrowserContextOptions, CDPSession, Page } from "playwright-core";
 import { onTestFinished } from "vitest";
 import type { OpenedSite } from "./opened-site.ts";
 
 /** How a reader has set up their window. All of it can be changed in an open tab. */
 export type Setting = Pick<BrowserContextOptions, "colorScheme" | "reducedMotion"> & {
-  readonly viewport?: { readonly width: number; readonly height: number };
+  readonly viewport?: Size;
 };
+
+type Size = { readonly width: number; readonly height: number };
+type Tab = { readonly page: Page; readonly session: CDPSession };
 
 /** A file of the site that runs no script and loads nothing. */
 const blank = "icon.svg";
@@ -19,9 +22,10 @@ const events = ["console", "pageerror", "request"] as const;
  * The cache stays, so a test that alters a script of a page takes `ownTab`; so does one that sets the clock.
  */
 export function sharedTab(site: OpenedSite): (setting?: Setting) => Promise<Page> {
-  let page: Page | undefined;
+  let tab: Tab | undefined;
   return async ({ viewport = usualViewport, colorScheme = "light", reducedMotion } = {}) => {
-    page ??= await site.browser.newPage({ permissions: ["clipboard-read", "clipboard-write"] });
+    tab ??= await smallWindow(site);
+    const { page, session } = tab;
     for (const event of events) page.removeAllListeners(event);
     await page.unrouteAll({ behavior: "ignoreErrors" });
     // Not `about:blank`: the site's opener policy would give that a process of its own.
@@ -32,7 +36,7 @@ export function sharedTab(site: OpenedSite): (setting?: Setting) => Promise<Page
       await navigator.clipboard.writeText("");
     });
     if (site.visits.draws !== false) await page.mouse.move(0, 0);
-    await page.setViewportSize(viewport);
+    await resizePage(session, viewport);
     await page.emulateMedia({
       media: null,
       colorScheme,
@@ -47,4 +51,20 @@ export async function ownTab(site: OpenedSite, options: BrowserContextOptions = 
   const page = await site.browser.newPage(options);
   onTestFinished(() => page.close());
   return page;
+}
+
+/** Lays a page out as in a window of this size. The window itself keeps its size, and is not drawn anew. */
+export async function resizePage(session: CDPSession, size: Size): Promise<void> {
+  const metrics = { ...size, deviceScaleFactor: 1, mobile: false, dontSetVisibleSize: true };
+  await session.send("Emulation.setDeviceMetricsOverride", metrics);
+}
+
+/** Opens a tab of which only a corner is drawn: no test looks at pixels, and the mouse reaches the rest too. */
+async function smallWindow(site: OpenedSite): Promise<Tab> {
+  const permissions = ["clipboard-read", "clipboard-write"];
+  const page = await site.browser.newPage({ permissions, viewport: null });
+  const session = await page.context().newCDPSession(page);
+  const corner = { width: 128, height: 72, deviceScaleFactor: 1, mobile: false };
+  await session.send("Emulation.setDeviceMetricsOverride", corner);
+  return { page, session };
 }

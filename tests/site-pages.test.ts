@@ -4,7 +4,7 @@ import { objectionsInBothColours } from "../scripts/pages/axe.ts";
 import type { MadePage } from "../scripts/pages/made-pages.ts";
 import { lastingPages } from "./built-site.ts";
 import { openedSite } from "./opened-site.ts";
-import { ownTab, sharedTab } from "./shared-tab.ts";
+import { ownTab, resizePage, sharedTab } from "./shared-tab.ts";
 
 // One page of each kind in each language; every other page is made by the same template.
 const kinds = [
@@ -106,15 +106,7 @@ describe("axe", () => {
 
 /** Returns by how many pixels a page is wider than a window of this width. */
 async function excessAt(session: CDPSession, width: number): Promise<number> {
-  // The page alone is resized: a window would be drawn anew each time.
-  const metrics = {
-    width,
-    height: 800,
-    deviceScaleFactor: 1,
-    mobile: false,
-    dontSetVisibleSize: true,
-  };
-  await session.send("Emulation.setDeviceMetricsOverride", metrics);
+  await resizePage(session, { width, height: 800 });
   const { result } = await session.send("Runtime.evaluate", {
     expression: `for (const it of document.querySelectorAll("details")) it.open = true;
       [document.documentElement.scrollWidth, document.documentElement.offsetWidth]`,
