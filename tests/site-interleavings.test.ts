@@ -54,7 +54,9 @@ test("without JavaScript every schedule is there, drawn and as a table", async (
 
 test("every schedule is gone through by keyboard, and each step is said and marked", async () => {
   const page = await open("en");
-  for (const figure of await page.locator("figure.schedule").all()) {
+  const figures = await page.locator("//figure[contains(@class, 'schedule')]").all();
+  expect(figures).toHaveLength(demos);
+  for (const figure of figures) {
     const { slider, status, now } = scrubOf(figure);
     const steps = Number(await figure.getAttribute("data-steps"));
     for (let step = 1; step <= steps; step += 1) {
@@ -95,7 +97,8 @@ function paste(into: Element, text: string): void {
 
 /** The bench at the end of the page, worked by keyboard. */
 function labOf(page: Page) {
-  const bench = page.locator("interleave-here");
+  // By XPath: for a CSS selector each of the page's thousands of elements is asked for a shadow tree.
+  const bench = page.locator("//interleave-here");
   const status = bench.locator(".lab > [role=status]");
   const editor = bench.locator(".cm-content");
   return {
