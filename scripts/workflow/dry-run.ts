@@ -3,6 +3,7 @@ import os from "node:os";
 import path from "node:path";
 import { type Context, evaluated, interpolatedAll, type Value } from "./expression.ts";
 import { isWanted, runStep, type StepResult, type Surroundings } from "./steps.ts";
+import { wayToRegistry } from "./way-to-registry.ts";
 import { type Job, needsGitHub, readWorkflow, type Workflow } from "./workflow-file.ts";
 
 /**
@@ -136,9 +137,10 @@ function runJob(
   return isOk;
 }
 
-/** Returns a hosted runner's environment. Only `PATH` and `HOME` come from the caller. */
+/** Returns a hosted runner's environment. Only `PATH`, `HOME` and the way to a registry come from the caller. */
 function environmentOf(env: Named["env"], context: Context): Readonly<Record<string, string>> {
   return {
+    ...wayToRegistry(process.env),
     PATH: process.env["PATH"] ?? "",
     HOME: os.homedir(),
     CI: "true",
