@@ -73,9 +73,10 @@ describe.each(programs)("%s, installed from its package into an empty folder", (
   const example = [...manual.matchAll(/```ts\n([\s\S]*?)```/g)]
     .map(([, text = ""]) => text)
     .find((text) => text.includes(`from "${program}"`));
-  test.runIf(example)("gives another program what its README imports, with types", () => {
+  test("gives another program what its README imports, with types", () => {
+    if (example === undefined) expect.fail(`PACKAGE.md has no example that imports "${program}".`);
     const file = `${program}-example.mts`;
-    writeFileSync(path.join(folder, file), example ?? "");
+    writeFileSync(path.join(folder, file), example);
     const compiler = path.resolve("node_modules/typescript-native/bin/tsc");
     const types = [
       "--checkers",
