@@ -1,4 +1,4 @@
 import { provided as ours } from "./scripts/programs/provided.ts";
 
-/** What `npx receipts` gives to the runs of this repository. */
+/** What `npx --no -- receipts` gives to the runs of this repository. */
 export const provided = ours;

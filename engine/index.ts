@@ -39,7 +39,9 @@ export async function refresh({
   }
   const stale = await checkMarkedFiles(rerun, { write: false });
   if (stale.length > 0) {
-    throw new NotGood([...stale, "`npx receipts accept` writes these figures anew."].join("\n"));
+    throw new NotGood(
+      [...stale, "`npx --no -- receipts accept` writes these figures anew."].join("\n"),
+    );
   }
   for (const each of troubled) tell(explanation(each));
   tell(tally(rerun.judged));

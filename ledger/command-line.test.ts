@@ -10,7 +10,7 @@ test("the table of the README has every command, and no other", () => {
   expect([...new Set(rows)].sort()).toEqual(program.commands.map(({ name }) => name).sort());
 });
 
-test.each([...readme.matchAll(/(?<=^npx )evenly [^&\n]+/gm)].map(([line]) => line.trim()))(
+test.each([...readme.matchAll(/(?<=^npx --no -- )evenly [^&\n]+/gm)].map(([line]) => line.trim()))(
   "a line of the README can be read: %s",
   (line) => {
     expect(readArguments(program, line.split(" ").slice(1))).toMatchObject({ asks: "run" });

@@ -30,8 +30,8 @@ test("a trip of the README goes from its first line to three people at 0, in at 
   };
   const said: string[] = [];
   for (const line of lines) {
-    const [npx, evenly, ...words] = line.split(" ");
-    expect([npx, evenly]).toEqual(["npx", "evenly"]);
+    const words = line.split(" ");
+    expect(words.splice(0, 4)).toEqual(["npx", "--no", "--", "evenly"]);
     const { status, out, err } = await evenlyWith({ open, person }, words);
     expect({ line, status, err: err.replace(/^a new ledger in .*\n/, "") }).toEqual({
       line,
@@ -41,7 +41,7 @@ test("a trip of the README goes from its first line to three people at 0, in at 
     said.push(out);
   }
   expect(lines.length).toBeLessThanOrEqual(15);
-  expect(Math.max(...lines.map((line) => line.length))).toBeLessThanOrEqual(80);
+  expect(Math.max(...lines.map((line) => line.length))).toBeLessThanOrEqual(88);
   const left = said.at(-1)?.match(/\S+ (?:EUR|INR|JPY)$/gm) ?? [];
   expect(left.length).toBeGreaterThanOrEqual(8);
   expect(left.filter((amount) => !/^0(\.00)? /.test(amount))).toEqual([]);

@@ -10,7 +10,7 @@ const usage = `npm run pack
 
 Makes build/packages/yichus-VERSION.tgz and evenly-VERSION.tgz, to be installed with npm anywhere:
 bundled, without TypeScript, each with its README, an example, a manual page and the licences of what
-is inside. Try one: npm install build/packages/yichus-0.1.0.tgz
+is inside. Try one: npm install ./build/packages/yichus-0.1.0.tgz
 Makes receipts-VERSION.tgz too, the engine for any program, and receipts-astro-VERSION.tgz, its integration for a
 site that Astro builds.
 

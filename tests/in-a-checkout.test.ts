@@ -11,7 +11,7 @@ afterAll(() => copy.remove());
 test.for([
   ["yichus", "solver"],
   ["evenly", "ledger"],
-] as const)("`npx %s` runs the sources as they are now", ([program, folder]) => {
+] as const)("`npx --no -- %s` runs the sources as they are now", ([program, folder]) => {
   const manifest = path.join(copy.folder, folder, "package.json");
   const text = readFileSync(manifest, "utf8");
   writeFileSync(manifest, text.replace(/"version": ".*?"/, '"version": "123.4.5"'));

@@ -63,7 +63,7 @@ describe("pages", () => {
   test("tell nobody to run a program by its name alone, which fetches a stranger's", () => {
     // A published source says what it says.
     for (const { address, html } of pages.filter((it) => !it.address.includes("/sources/"))) {
-      expect(html.match(/npx (?:yichus|evenly)\b/)?.[0], address).toBeUndefined();
+      expect(html.match(/npx (?:yichus|evenly|receipts)\b/)?.[0], address).toBeUndefined();
     }
   });
 

@@ -49,7 +49,11 @@ export const checkoutPart: Part = {
   ],
   measure: (rounds) => ({
     figures: {
-      "language/checkout-start": samplesOf(["npx", "yichus", "--help"], inRoot(), rounds),
+      "language/checkout-start": samplesOf(
+        ["npx", "--no", "--", "yichus", "--help"],
+        inRoot(),
+        rounds,
+      ),
     },
   }),
 };

@@ -59,11 +59,14 @@ export async function rerun(
     );
   }
   if (canPublish(judged) && !sameText) {
-    tell("deploy-manifest.json is not in canonical form: `npx receipts accept` rewrites it.");
+    tell(
+      "deploy-manifest.json is not in canonical form: `npx --no -- receipts accept` rewrites it.",
+    );
   }
   const stale = await checkMarkedFiles(done, { write: false });
   for (const sentence of stale) tell(sentence);
-  if (stale.length > 0) tell("`npx receipts accept` writes the figures of Markdown files anew.");
+  if (stale.length > 0)
+    tell("`npx --no -- receipts accept` writes the figures of Markdown files anew.");
   if (json) process.stdout.write(encodeRerunReport(report));
   return canPublish(judged) && sameText && stale.length === 0 ? 0 : 1;
 }

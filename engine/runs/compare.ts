@@ -49,7 +49,7 @@ export async function judge(run: Run, execution: Execution, manifestText: string
     ({ digest }) => digest === undefined,
   );
   if (isNew) {
-    const message = `nothing is accepted for this run yet: look at ${path.posix.join("artifacts", run.id)}/, then \`npx receipts accept ${run.id}\``;
+    const message = `nothing is accepted for this run yet: look at ${path.posix.join("artifacts", run.id)}/, then \`npx --no -- receipts accept ${run.id}\``;
     return { ...ran, verdict: "unknown", findings: [finding("process", run.id, message)] };
   }
   const findings = [

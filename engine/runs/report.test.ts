@@ -48,7 +48,7 @@ test.for([
     const lines = explanation(differing("a/b", places)).split("\n");
     expect(lines.slice(0, 3)).toEqual([
       "bad: a/b",
-      "  cd content && npx evenly verify-ledger",
+      "  cd content && npx --no -- evenly verify-ledger",
       "  accepted/out.json:4: product out.json changed",
     ]);
     const pointers = lines.filter((line) => line.startsWith("    /"));

@@ -42,7 +42,7 @@ export function explanation({ row, verdict, findings }: Judged): string {
   const lines = [`${verdict}: ${row.id}`, `  ${typedCommand(row)}`];
   for (const finding of findings) lines.push(...findingLines(finding));
   if (verdict === "bad" && !findings.some(({ part }) => part === "requires")) {
-    lines.push(`  If this is what you meant: npx receipts accept ${row.id}`);
+    lines.push(`  If this is what you meant: npx --no -- receipts accept ${row.id}`);
   }
   return lines.join("\n");
 }

@@ -6,7 +6,7 @@ import { inRoot } from "../project.ts";
 export function typedCommand({ directory, command }: Run): string {
   const [name] = command;
   const isOfNpm = existsSync(inRoot("node_modules", ".bin", name));
-  const typed = `${isOfNpm ? "npx " : ""}${command.map(quoted).join(" ")}`;
+  const typed = `${isOfNpm ? "npx --no -- " : ""}${command.map(quoted).join(" ")}`;
   return directory === "." ? typed : `cd ${quoted(directory)} && ${typed}`;
 }
 

@@ -127,7 +127,7 @@ test.each(splitwiseExports)("%s: twice is once", async (_name, text, lines) => {
 
 describe("the lines of the documents", () => {
   const lines = [
-    ...readFileSync("ledger/README.md", "utf8").matchAll(/^npx evenly (import .+)$/gm),
+    ...readFileSync("ledger/README.md", "utf8").matchAll(/^npx --no -- evenly (import .+)$/gm),
   ];
 
   test("import next month's export again", async () => {
