@@ -2,8 +2,9 @@ import type { Command, Flag, Operands, Program } from "./table.ts";
 
 // How the names of a table are written on a command line.
 
-/** Turns `searchBound` into `--search-bound`. */
+/** Turns `searchBound` into `--search-bound`. A name that starts with `--` is kept as it is. */
 export function flagName(name: string): string {
+  if (name.startsWith("--")) return name;
   return `--${name.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
 }
 

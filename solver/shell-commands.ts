@@ -296,7 +296,14 @@ An editor starts this and talks to it over standard input and output; there is n
 It shows problems while one types, types and comments, definitions and uses, renames in all files,
 completes names with their imports, and formats. For VS Code there is an extension in editors/vscode;
 in another editor name \`yichus lsp\` as the language server of *.bosatsu files.`,
-  flags: { stdio: { about: "accepted because some editors pass it; has no effect" } },
+  flags: {
+    stdio: { about: "accepted because some editors pass it; has no effect" },
+    "--clientProcessId": {
+      takes: "pid",
+      about: "exit when this process is gone; VS Code passes its own",
+      whole: [1, 2 ** 31 - 1],
+    },
+  },
   run: async (_, { files }) => {
     const { serve } = await import("./language-server/server.ts");
     serve(files, self.version);

@@ -1,27 +1,54 @@
-import { mkdirSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { librarySources } from "../bosatsu/library/sources.ts";
 
-export type Library = { readonly folder: string; readonly fileOf: (path: string) => string };
+/** Copies of the Bosatsu library's sources on disk, so that editors can open them. */
+export type Library = {
+  /** Returns whether a path is one of the copies. */
+  readonly contains: (file: string) => boolean;
+  /** Writes the copy of a library source and returns its path. */
+  readonly fileOf: (path: string) => string;
+};
 
 export function libraryText(file: string): string {
   return librarySources.find((it) => it.path === file)?.text ?? "";
 }
 
-/**
- * Returns a temporary folder into which library sources are written on demand, so that editors can open
- * them.
- */
-export function libraryFolder(version: string): Library {
-  const folder = path.join(tmpdir(), `yichus-${version}`).replaceAll("\\", "/");
+/** Returns a library that creates its private temporary directory on first use. */
+export function temporaryLibrary(): Library {
+  const copies = new Set<string>();
+  let directory: string | undefined;
   return {
-    folder,
+    contains: (file) => copies.has(comparable(file)),
     fileOf: (file) => {
-      const written = `${folder}/${file}`;
-      mkdirSync(path.dirname(written), { recursive: true });
-      writeFileSync(written, libraryText(file));
-      return written;
+      // The system may clean its temporary directory during a long session.
+      if (directory === undefined || !existsSync(directory)) directory = privateDirectory();
+      const copy = `${directory}/${file}`;
+      mkdirSync(path.dirname(copy), { recursive: true });
+      writeFileSync(copy, libraryText(file));
+      copies.add(comparable(copy));
+      return copy;
     },
   };
+}
+
+/** VS Code sends Windows drive letters in lower case. */
+function comparable(file: string): string {
+  return file.replace(/^[A-Z]:/, (drive) => drive.toLowerCase());
+}
+
+/** Creates a directory that only this user can read, and removes it when the process ends. */
+function privateDirectory(): string {
+  // Editors may resolve symbolic links, and on macOS the temporary directory is behind one.
+  const directory = mkdtempSync(path.join(realpathSync(tmpdir()), "yichus-library-"));
+  const remove = () => rmSync(directory, { recursive: true, force: true });
+  process.once("exit", remove);
+  for (const signal of ["SIGTERM", "SIGINT", "SIGHUP"] as const) {
+    process.once(signal, () => {
+      remove();
+      process.kill(process.pid, signal);
+    });
+  }
+  return directory.replaceAll("\\", "/");
 }

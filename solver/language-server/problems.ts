@@ -3,7 +3,8 @@ import type { Diagnostic } from "../bosatsu/inspect/diagnostics.ts";
 import type { Source } from "../bosatsu/tree/source.ts";
 import { diagnose } from "./answers.ts";
 import { rangeOf, uriOf } from "./places.ts";
-import { type Project, programOf, textOf } from "./project.ts";
+import { openPrograms, textOf } from "./project.ts";
+import type { Workspace } from "./workspace.ts";
 
 /** How long typing must pause before the sources are checked. */
 const quietMilliseconds = 30;
@@ -11,12 +12,11 @@ const quietMilliseconds = 30;
 /**
  * Returns a debounced function that checks all open files with their imports and sends the diagnostics.
  */
-export function checker(connection: Connection, project: Project, library: string): () => void {
+export function checker(connection: Connection, { project, current }: Workspace): () => void {
   let waiting: NodeJS.Timeout | undefined;
   let shown = new Set<string>();
   const check = () => {
-    const own = [...project.open.keys()].filter((file) => !file.startsWith(library));
-    const problems = problemsIn(own.map((file) => programOf(project, file)));
+    const problems = problemsIn(current(() => openPrograms(project)));
     for (const file of shown) if (!problems.has(file)) send(file, []);
     for (const [file, found] of problems) send(file, [...found.values()]);
     shown = new Set(problems.keys());

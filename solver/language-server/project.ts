@@ -1,70 +1,45 @@
-import path from "node:path";
-import type { Files } from "@receipts/command-line/world.ts";
 import { declaredName, importsIn } from "../bosatsu/library-selection.ts";
 import { plainSource, type Source } from "../bosatsu/tree/source.ts";
 
-/** The server reads at most this many files of a workspace, and warns if there are more. */
-export const projectFilesMax = 10_000;
+/** A file's text, from the editor or from the disk. */
+export type Document = {
+  /** Normalized by `plainSource`. All offsets refer to this text. */
+  readonly text: string;
+  /** The text as it was received or read. */
+  readonly raw: string;
+  /** The editor's version number; null for a closed file. */
+  readonly version: number | null;
+};
 
 /** The sources that an editor works with: those that it has open, and those in its folders. */
 export type Project = {
-  /** Texts as they stand in the editor, by path. */
-  readonly open: Map<string, string>;
-  /** The other files, with the text that was read last. */
-  readonly closed: Map<string, string>;
+  /** The documents in the editor, by path. */
+  readonly open: Map<string, Document>;
+  /** The other files, as last read from the disk. */
+  readonly closed: Map<string, Document>;
+  /** Closed files that exist but cannot be read, with the reason. */
+  readonly unreadable: Map<string, string>;
+  /** Returns whether a file is a copy of a library source, which no import may resolve to. */
+  readonly isLibraryCopy: (file: string) => boolean;
 };
 
-export function createProject(): Project {
-  return { open: new Map(), closed: new Map() };
+export function createProject(isLibraryCopy: Project["isLibraryCopy"]): Project {
+  return { open: new Map(), closed: new Map(), unreadable: new Map(), isLibraryCopy };
 }
 
-/**
- * Rereads the folders, except hidden ones and `node_modules`. Returns false if it stopped at
- * `projectFilesMax`.
- */
-export function readFolders(project: Project, folders: readonly string[], files: Files): boolean {
-  project.closed.clear();
-  for (const file of sourcesIn(folders, files)) {
-    if (project.closed.size >= projectFilesMax) return false;
-    readFile(project, file, files);
-  }
-  return true;
-}
-
-function* sourcesIn(folders: readonly string[], files: Files): Iterable<string> {
-  const waiting = [...folders];
-  for (let folder = waiting.pop(); folder !== undefined; folder = waiting.pop()) {
-    for (const { name, kind } of listed(files, folder)) {
-      const full = path.posix.join(folder, name);
-      const isOurs = !name.startsWith(".") && name !== "node_modules";
-      if (kind === "folder" && isOurs) waiting.push(full);
-      if (kind === "file" && name.endsWith(".bosatsu")) yield full;
-    }
-  }
-}
-
-function listed(files: Files, folder: string): ReturnType<Files["list"]> {
-  try {
-    return files.list(folder);
-  } catch {
-    // A folder that went away or may not be read holds nothing for us.
-    return [];
-  }
-}
-
-/** Reads one file anew, or forgets it where it is gone. */
-export function readFile(project: Project, file: string, files: Files): void {
-  const read = files.kind(file) === "file" ? files.read(file) : undefined;
-  if (read?.ok) project.closed.set(file, read.text);
-  else project.closed.delete(file);
+export function createDocument(raw: string, version: number | null): Document {
+  return { text: plainSource({ path: "", text: raw }).text, raw, version };
 }
 
 /**
  * Returns a file with its transitive imports. If several files declare a package, the one nearest to
  * the importer wins.
  */
-export function programOf(project: Project, file: string): readonly Source[] {
-  const declared = filesByPackage(project);
+export function programOf(
+  project: Project,
+  file: string,
+  declared = filesByPackage(project),
+): readonly Source[] {
   const found = new Map<string, string>();
   const add = (name: string, from: string): void => {
     const text = textOf(project, from);
@@ -75,45 +50,61 @@ export function programOf(project: Project, file: string): readonly Source[] {
       if (nearest !== undefined) add(imported, nearest);
     }
   };
-  add(declaredName({ path: file, text: textOf(project, file) ?? "" }) ?? file, file);
+  add(declaredName(sourceOf(project, file)) ?? file, file);
   return [...found.values()].map((it) => sourceOf(project, it));
 }
 
-/** Returns a file with its imports, plus every file that depends on it. */
-export function programAround(project: Project, file: string): readonly Source[] {
-  const sources = new Map(programOf(project, file).map((it) => [it.path, it]));
-  const names = new Set([...sources.values()].map((it) => declaredName(it) ?? it.path));
-  for (const other of allFiles(project)) {
-    if (sources.has(other)) continue;
-    const program = programOf(project, other);
-    if (!program.some((it) => it.path === file)) continue;
-    const added = program.filter((it) => !sources.has(it.path));
-    // Two packages of one name cannot be compiled together.
-    if (added.some((it) => names.has(declaredName(it) ?? it.path))) continue;
-    for (const it of added) {
-      sources.set(it.path, it);
-      names.add(declaredName(it) ?? it.path);
-    }
+/**
+ * Returns programs that together cover a file, its imports and every file that depends on it. There is
+ * more than one where files declare the same package, since those cannot be compiled together.
+ */
+export function programsAround(project: Project, file: string): readonly (readonly Source[])[] {
+  const declared = filesByPackage(project);
+  const nameOf = (source: Source) => declaredName(source) ?? source.path;
+  const programs: Map<string, Source>[] = [];
+  for (const other of new Set([file, ...ownFiles(project)])) {
+    const sources = programOf(project, other, declared);
+    if (!sources.some((it) => it.path === file)) continue;
+    const fits = (program: ReadonlyMap<string, Source>) =>
+      sources.every((it) => (program.get(nameOf(it)) ?? it).path === it.path);
+    const program = programs.find(fits) ?? new Map<string, Source>();
+    if (program.size === 0) programs.push(program);
+    for (const it of sources) program.set(nameOf(it), it);
   }
-  return [...sources.values()];
+  return programs.map((program) => [...program.values()]);
 }
 
-export function textOf({ open, closed }: Project, file: string): string | undefined {
+/** Returns the programs of the files that the user has open. */
+export function openPrograms(project: Project): readonly (readonly Source[])[] {
+  const declared = filesByPackage(project);
+  return openFiles(project).map((file) => programOf(project, file, declared));
+}
+
+/** Returns the open files, except copies of library sources. */
+export function openFiles({ open, isLibraryCopy }: Project): readonly string[] {
+  return [...open.keys()].filter((file) => !isLibraryCopy(file));
+}
+
+export function documentOf({ open, closed }: Project, file: string): Document | undefined {
   return open.get(file) ?? closed.get(file);
 }
 
-function sourceOf(project: Project, file: string): Source {
-  return plainSource({ path: file, text: textOf(project, file) ?? "" });
+export function textOf(project: Project, file: string): string | undefined {
+  return documentOf(project, file)?.text;
 }
 
-function allFiles({ open, closed }: Project): readonly string[] {
-  return [...new Set([...open.keys(), ...closed.keys()])].sort();
+function sourceOf(project: Project, file: string): Source {
+  return { path: file, text: textOf(project, file) ?? "" };
+}
+
+function ownFiles(project: Project): readonly string[] {
+  return [...new Set([...openFiles(project), ...project.closed.keys()])].sort();
 }
 
 function filesByPackage(project: Project): ReadonlyMap<string, readonly string[]> {
   const files = new Map<string, string[]>();
-  for (const file of allFiles(project)) {
-    const name = declaredName({ path: file, text: textOf(project, file) ?? "" });
+  for (const file of ownFiles(project)) {
+    const name = declaredName(sourceOf(project, file));
     if (name !== undefined) files.set(name, [...(files.get(name) ?? []), file]);
   }
   return files;

@@ -1,39 +1,35 @@
 import type { Files } from "@receipts/command-line/world.ts";
 import {
+  type ClientCapabilities,
+  type Connection,
   createConnection,
   DidChangeWatchedFilesNotification,
-  type InitializeParams,
   TextDocumentSyncKind,
 } from "vscode-languageserver/node";
-import { plainSource } from "../bosatsu/tree/source.ts";
-import { libraryFolder } from "./library-files.ts";
 import { pathOf } from "./places.ts";
 import { checker } from "./problems.ts";
-import { createProject, projectFilesMax, readFile, readFolders } from "./project.ts";
+import { createDocument } from "./project.ts";
 import { answerQuestions } from "./questions.ts";
+import { createWorkspace, type Workspace } from "./workspace.ts";
 
 /**
  * Serves an editor over the language server protocol, on standard input and output, until the editor ends
- * it. Files that the editor has not open are read from the disk.
+ * it. `vscode-languageserver` reads `--clientProcessId` itself, and exits when that process is gone.
  */
 export function serve(files: Files, version: string): void {
   const connection = createConnection(process.stdin, process.stdout);
-  const project = createProject();
-  const library = libraryFolder(version);
-  let folders: readonly string[] = [];
-  const readAll = () => {
-    if (readFolders(project, folders, files)) return;
-    connection.window.showWarningMessage(
-      `yichus: these folders hold more than ${projectFilesMax} files of Bosatsu; the others are left out.`,
-    );
-  };
-
   connection.onInitialize((params) => {
-    folders = foldersOf(params);
+    const workspace = createWorkspace(params, files, (message) =>
+      connection.window.showWarningMessage(`yichus: ${message}`),
+    );
+    const { capabilities } = params;
+    trackChanges(connection, workspace);
+    answerQuestions(connection, workspace, capabilities);
+    connection.onInitialized(() => registerWatcher(connection, capabilities));
     return {
       serverInfo: { name: "yichus", version },
       capabilities: {
-        textDocumentSync: TextDocumentSyncKind.Full,
+        textDocumentSync: { openClose: true, change: TextDocumentSyncKind.Full, save: true },
         hoverProvider: true,
         definitionProvider: true,
         referencesProvider: true,
@@ -43,46 +39,41 @@ export function serve(files: Files, version: string): void {
       },
     };
   });
-  connection.onInitialized(() => {
-    readAll();
-    const watchers = [{ globPattern: "**/*.bosatsu" }];
-    // An editor that cannot watch files refuses this. Changes are then seen when a file is opened.
-    connection.client
-      .register(DidChangeWatchedFilesNotification.type, { watchers })
-      .catch(() => {});
-    checkSoon();
-  });
-
-  const checkSoon = checker(connection, project, library.folder);
-  const hear = (uri: string, text: string | undefined) => {
-    const file = pathOf(uri);
-    if (file === undefined) return;
-    if (text === undefined) project.open.delete(file);
-    else project.open.set(file, plainSource({ path: file, text }).text);
-    checkSoon();
-  };
-  connection.onDidOpenTextDocument(({ textDocument: { uri, text } }) => hear(uri, text));
-  connection.onDidChangeTextDocument(({ textDocument: { uri }, contentChanges }) => {
-    hear(uri, contentChanges.at(-1)?.text ?? "");
-  });
-  connection.onDidCloseTextDocument(({ textDocument: { uri } }) => {
-    const file = pathOf(uri);
-    if (file !== undefined) readFile(project, file, files);
-    hear(uri, undefined);
-  });
-  connection.onDidChangeWatchedFiles(({ changes }) => {
-    for (const { uri } of changes) {
-      const file = pathOf(uri);
-      if (file !== undefined) readFile(project, file, files);
-    }
-    checkSoon();
-  });
-
-  answerQuestions(connection, project, library);
   connection.listen();
 }
 
-function foldersOf({ workspaceFolders, rootUri }: InitializeParams): readonly string[] {
-  const uris = workspaceFolders?.map(({ uri }) => uri) ?? (rootUri ? [rootUri] : []);
-  return uris.flatMap((uri) => pathOf(uri) ?? []);
+/** Records the editor's changes, and publishes diagnostics after each. */
+function trackChanges(connection: Connection, workspace: Workspace): void {
+  const { open } = workspace.project;
+  const checkSoon = checker(connection, workspace);
+  const rereadSoon = () => {
+    workspace.invalidate();
+    checkSoon();
+  };
+  const store = ({ uri, version }: { uri: string; version: number }, text: string) => {
+    const file = pathOf(uri);
+    if (file !== undefined) open.set(file, createDocument(text, version));
+  };
+  connection.onDidOpenTextDocument(({ textDocument }) => {
+    store(textDocument, textDocument.text);
+    rereadSoon();
+  });
+  connection.onDidChangeTextDocument(({ textDocument, contentChanges }) => {
+    const change = contentChanges.at(-1);
+    if (change !== undefined) store(textDocument, change.text);
+    checkSoon();
+  });
+  connection.onDidCloseTextDocument(({ textDocument: { uri } }) => {
+    open.delete(pathOf(uri) ?? "");
+    rereadSoon();
+  });
+  connection.onDidSaveTextDocument(rereadSoon);
+  connection.onDidChangeWatchedFiles(rereadSoon);
+}
+
+function registerWatcher(connection: Connection, { workspace }: ClientCapabilities): void {
+  if (workspace?.didChangeWatchedFiles?.dynamicRegistration !== true) return;
+  const watchers = [{ globPattern: "**/*.bosatsu" }];
+  // If the editor refuses, diagnostics are updated at the next edit instead of at once.
+  connection.client.register(DidChangeWatchedFilesNotification.type, { watchers }).catch(() => {});
 }

@@ -1,0 +1,99 @@
+import { spawn } from "node:child_process";
+import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { fileURLToPath, pathToFileURL } from "node:url";
+import { onTestFinished } from "vitest";
+import {
+  type ClientCapabilities,
+  createProtocolConnection,
+  type PublishDiagnosticsParams,
+  type RegistrationParams,
+  StreamMessageReader,
+  StreamMessageWriter,
+} from "vscode-languageserver/node";
+
+type Options = {
+  readonly args?: readonly string[];
+  readonly capabilities?: ClientCapabilities;
+  readonly hasWorkspace?: boolean;
+};
+
+/**
+ * Starts `yichus lsp` for one test, in a new project with the given files, and connects to it. The
+ * server has its own temporary directory.
+ */
+export async function startEditor(
+  sources: Readonly<Record<string, string | Uint8Array>>,
+  { args = [], capabilities = {}, hasWorkspace = true }: Options = {},
+) {
+  const root = mkdtempSync(path.join(realpathSync(tmpdir()), "editor-"));
+  const temporary = path.join(root, "tmp");
+  mkdirSync(temporary);
+  const pathOf = (name: string) => path.join(root, "my project", name);
+  const uriOf = (name: string) => pathToFileURL(pathOf(name)).href;
+  const nameOf = (uri: string) => path.relative(pathOf(""), fileURLToPath(uri));
+  const write = (name: string, content: string | Uint8Array) => {
+    mkdirSync(path.dirname(pathOf(name)), { recursive: true });
+    writeFileSync(pathOf(name), content);
+  };
+  for (const [name, content] of Object.entries(sources)) write(name, content);
+
+  const main = path.join(import.meta.dirname, "../main.ts");
+  const server = spawn(process.execPath, [main, "lsp", ...args], {
+    stdio: ["pipe", "pipe", "inherit"],
+    env: { ...process.env, TMPDIR: temporary },
+  });
+  const exited = new Promise((resolve) => server.once("exit", (code, it) => resolve(code ?? it)));
+  const connection = createProtocolConnection(
+    new StreamMessageReader(server.stdout),
+    new StreamMessageWriter(server.stdin),
+  );
+  // Rejects pending requests if the server ends early.
+  connection.onClose(() => connection.dispose());
+  onTestFinished(async () => {
+    server.kill();
+    await exited;
+    rmSync(root, { recursive: true });
+  });
+  const problems = new Map<string, readonly unknown[]>();
+  const registered: string[] = [];
+  const warnings: string[] = [];
+  connection.onNotification("textDocument/publishDiagnostics", (it: PublishDiagnosticsParams) => {
+    const codes = it.diagnostics.map(({ code }) => code);
+    problems.set(nameOf(it.uri), codes);
+  });
+  connection.onRequest("client/registerCapability", ({ registrations }: RegistrationParams) => {
+    registered.push(...registrations.map(({ method }) => method));
+  });
+  connection.onRequest("window/showMessageRequest", ({ message }: { message: string }) => {
+    warnings.push(message);
+  });
+  connection.listen();
+  const rootUri = hasWorkspace ? uriOf("") : null;
+  await connection.sendRequest("initialize", { processId: null, rootUri, capabilities });
+  await connection.sendNotification("initialized", {});
+
+  return {
+    ...{ server, exited, connection, temporary, problems, registered, warnings },
+    ...{ pathOf, uriOf, nameOf, write },
+    open: (name: string, text: string) =>
+      connection.sendNotification("textDocument/didOpen", {
+        textDocument: { uri: uriOf(name), languageId: "bosatsu", version: 1, text },
+      }),
+    change: (name: string, text: string, version: number) =>
+      connection.sendNotification("textDocument/didChange", {
+        textDocument: { uri: uriOf(name), version },
+        contentChanges: [{ text }],
+      }),
+    ask: <Result>(method: string, [name, line, character]: Cursor, more: object = {}) =>
+      connection.sendRequest<Result>(`textDocument/${method}`, {
+        textDocument: { uri: uriOf(name) },
+        position: { line, character },
+        ...more,
+      }),
+  };
+}
+
+export type Cursor = readonly [file: string, line: number, character: number];
+export type Editor = Awaited<ReturnType<typeof startEditor>>;
