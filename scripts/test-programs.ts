@@ -19,6 +19,30 @@ const programs = [
     tests: "what evenly exports for it",
   },
   {
+    name: "Beancount",
+    packages: ["beancount"],
+    here: () => spawnSync("bean-check", ["--version"]).status === 0,
+    tests: "evenly's Beancount export",
+  },
+  {
+    name: "bubblewrap",
+    packages: ["bubblewrap"],
+    here: () => spawnSync("bwrap", ["--version"]).status === 0,
+    tests: "the sandbox for programs other than Node",
+  },
+  {
+    name: "jq",
+    packages: ["jq"],
+    here: () => spawnSync("jq", ["--version"]).status === 0,
+    tests: "the workflow step that uses it",
+  },
+  {
+    name: "OpenSSL",
+    packages: ["openssl"],
+    here: () => spawnSync("openssl", ["version"]).status === 0,
+    tests: "a TLS connection to a ledger",
+  },
+  {
     name: "PgBouncer",
     packages: ["pgbouncer"],
     here: () => findPgbouncer() !== undefined,

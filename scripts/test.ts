@@ -3,10 +3,11 @@ import { readFile, rm } from "node:fs/promises";
 import { availableParallelism } from "node:os";
 import { endAfterUs } from "receipts/runs/left-behind.ts";
 import { complain, say } from "receipts/terminal.ts";
-import { z } from "zod";
+import { thisMachine } from "./allowed-skips.ts";
 import { findBrowser, firefox, requireChromium } from "./browser.ts";
 import { inRoot } from "./paths.ts";
 import { installTestPrograms } from "./test-programs.ts";
+import { forbidsSkips, type Report, reportSchema, tally } from "./test-report.ts";
 
 // Everything a change must pass: the site is built from scratch under a base path, then the test
 // runner runs every suite, the linters and the browser tests among them. The tests of solver and ledger need no
@@ -25,16 +26,6 @@ const environment = {
   // esbuild and the type checker are written in Go, and end before their garbage matters.
   GOGC: "400",
 };
-
-/** The part of the runner's report that is counted. */
-const reportSchema = z.object({
-  success: z.boolean(),
-  numPassedTests: z.int(),
-  numFailedTests: z.int(),
-  numPendingTests: z.int(),
-});
-
-type Report = z.output<typeof reportSchema>;
 
 type Ended = { readonly status: number; readonly output: string };
 
@@ -65,7 +56,7 @@ async function testEverything(args: readonly string[]): Promise<number> {
   }
   const env = { CHROME_PATH: requireChromium(), FIREFOX_PATH: findBrowser(firefox) ?? "" };
   const late = runTests("test-report", isWhole ? ["--project=others"] : args, { env });
-  return summarise(await Promise.all([...early, late]));
+  return summarise(await Promise.all([...early, late]), forbidsSkips(process.env, args));
 }
 
 /** Runs the tests of solver and ledger, which fill the time in which the build and the other tests wait. */
@@ -90,15 +81,16 @@ async function runTests(
 }
 
 /** Prints what was collected and the counts of all runners. Returns the exit status. */
-function summarise(runners: readonly Tested[]): number {
+function summarise(runners: readonly Tested[], skipsFail: boolean): number {
   for (const { output, report, status } of runners) {
     if (output !== "") say(output);
     if (report === undefined) complain(`test: a runner ended with ${status} and left no report.`);
   }
-  const total = (count: Exclude<keyof Report, "success">) =>
-    runners.reduce((sum, { report }) => sum + (report?.[count] ?? 0), 0);
-  const skipped = total("numPendingTests") === 0 ? "" : `, ${total("numPendingTests")} skipped`;
-  say(`${total("numPassedTests")} passed, ${total("numFailedTests")} failed${skipped}`);
+  const reports = runners.flatMap(({ report }) => report ?? []);
+  const { unlistedSkips, line } = tally(reports, inRoot(), skipsFail ? thisMachine() : undefined);
+  for (const message of unlistedSkips) complain(message);
+  say(line);
+  if (unlistedSkips.length > 0) return 1;
   return runners.every(({ status, report }) => status === 0 && report?.success) ? 0 : 1;
 }
 

@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { isBegin } from "../run/side.ts";
@@ -55,24 +55,32 @@ step up2: <... completed>
 });
 
 const folder = process.env["ISOLATION_SPECS"] ?? "";
-const names = existsSync(folder) ? readdirSync(path.join(folder, "specs")).sort() : [];
+const names = folder === "" ? [] : readdirSync(path.join(folder, "specs")).sort();
 
-test.skipIf(names.length === 0).for(names)("%s", async (file, { skip }) => {
-  const spec = readSpec(readFileSync(path.join(folder, "specs", file), "utf8"));
-  const why = unfit(spec);
-  if (why !== undefined) return skip(why);
-  const output = path.join(folder, "expected", file.replace(/spec$/, "out"));
-  const begins = new Set(
-    spec.sessions.flatMap(({ steps }) =>
-      steps.filter(({ sql }) => isBegin(sql)).map((it) => it.name),
-    ),
-  );
-  const expected = readExpected(readFileSync(output, "utf8")).map((events) =>
-    events.filter((event) => !begins.has(event)),
-  );
-  const told = await runSpec(server.folder, spec);
-  expect(told).toEqual(expected);
+// A table without rows declares no test, so this one makes the skip visible.
+test.skipIf(folder === "")("PostgreSQL's isolation specs are found in ISOLATION_SPECS", () => {
+  expect(names).not.toEqual([]);
 });
+
+test.for(names)(
+  "PostgreSQL's isolation specs give the expected output: %s",
+  async (file, { skip }) => {
+    const spec = readSpec(readFileSync(path.join(folder, "specs", file), "utf8"));
+    const why = unfit(spec);
+    if (why !== undefined) return skip(why);
+    const output = path.join(folder, "expected", file.replace(/spec$/, "out"));
+    const begins = new Set(
+      spec.sessions.flatMap(({ steps }) =>
+        steps.filter(({ sql }) => isBegin(sql)).map((it) => it.name),
+      ),
+    );
+    const expected = readExpected(readFileSync(output, "utf8")).map((events) =>
+      events.filter((event) => !begins.has(event)),
+    );
+    const told = await runSpec(server.folder, spec);
+    expect(told).toEqual(expected);
+  },
+);
 
 /** Why a spec says nothing about races. */
 function unfit({ sessions, hasConditions }: IsolationSpec): string | undefined {

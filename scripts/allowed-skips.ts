@@ -1,0 +1,72 @@
+import { spawnSync } from "node:child_process";
+import { existsSync, readFileSync } from "node:fs";
+
+/** The properties of a machine that decide whether a test may be skipped on it. */
+export type Machine = {
+  readonly isRoot: boolean;
+  /** Whether the process may create namespaces and mount file systems. Root in a container often may not. */
+  readonly hasSysAdmin: boolean;
+  readonly hasProgram: (name: string) => boolean;
+};
+
+export type AllowedSkip = {
+  /** The test file, relative to the repository root. */
+  readonly file: string;
+  /** Matched against the titles of the enclosing blocks and the test, joined by spaces. */
+  readonly title: RegExp;
+  readonly reason: string;
+  /** Restricts the entry to some machines. */
+  readonly when?: (machine: Machine) => boolean;
+};
+
+/** The only tests that may be skipped in CI. */
+export const allowedSkips: readonly AllowedSkip[] = [
+  ...["tests/workflows.test.ts", "tests/action.test.ts"].map((file) => ({
+    file,
+    title: /actionlint/,
+    reason: "Debian does not package actionlint, and conda-forge needs micromamba.",
+    when: ({ hasProgram }: Machine) => !hasProgram("actionlint"),
+  })),
+  {
+    file: "solver/race/race.test.ts",
+    title: /^another PostgreSQL of this machine gives the same bytes$/,
+    reason: "It needs two PostgreSQL versions.",
+  },
+  {
+    file: "solver/race/isolation/isolation-specs.test.ts",
+    title: /^PostgreSQL's isolation specs /,
+    reason: "They need PostgreSQL's sources (ISOLATION_SPECS), and some specs are not about races.",
+  },
+  {
+    file: "engine/runs/starting/starting.test.ts",
+    title: /^where the system has bubblewrap /,
+    reason: "Ubuntu 24.04 and most containers do not let unprivileged processes create a sandbox.",
+    when: ({ hasProgram, hasSysAdmin }) => hasProgram("bwrap") && !hasSysAdmin,
+  },
+  {
+    file: "ledger/commands/folder-lock.test.ts",
+    title: /^two containers on one volume: /,
+    reason: "Creating a PID namespace needs CAP_SYS_ADMIN.",
+    when: ({ hasSysAdmin }) => !hasSysAdmin,
+  },
+  {
+    file: "tests/faults.test.ts",
+    title: /^disk: /,
+    reason: "Root in a container may not mount the small disk. Other users mount it with sudo.",
+    when: ({ isRoot, hasSysAdmin }) => isRoot && !hasSysAdmin,
+  },
+];
+
+/** Returns the properties of the machine that this process runs on. */
+export function thisMachine(): Machine {
+  const statusFile = "/proc/self/status";
+  const status = existsSync(statusFile) ? readFileSync(statusFile, "utf8") : "";
+  const [, capabilities = "0"] = /^CapEff:\s*([0-9a-f]+)$/m.exec(status) ?? [];
+  // The bit number is from capabilities(7).
+  const sysAdmin = 1n << 21n;
+  return {
+    isRoot: process.getuid?.() === 0,
+    hasSysAdmin: (BigInt(`0x${capabilities}`) & sysAdmin) !== 0n,
+    hasProgram: (name) => spawnSync(name, ["--version"]).status === 0,
+  };
+}

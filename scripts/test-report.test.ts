@@ -1,0 +1,106 @@
+import { spawnSync } from "node:child_process";
+import {
+  existsSync,
+  mkdtempSync,
+  readFileSync,
+  realpathSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
+import os from "node:os";
+import path from "node:path";
+import { expect, onTestFinished, test } from "vitest";
+import { allowedSkips, type Machine, thisMachine } from "./allowed-skips.ts";
+import { inRoot, root } from "./paths.ts";
+import { forbidsSkips, type Report, reportSchema, tally } from "./test-report.ts";
+
+const debianRoot: Machine = { isRoot: true, hasSysAdmin: true, hasProgram: () => true };
+const githubRunner: Machine = { ...debianRoot, isRoot: false, hasSysAdmin: false };
+const container: Machine = { ...debianRoot, hasSysAdmin: false };
+const withoutPrograms: Machine = { ...githubRunner, hasProgram: () => false };
+
+test("every kind of skip in a real Vitest report fails in CI and is only counted elsewhere", () => {
+  const folder = realpathSync(mkdtempSync(path.join(os.tmpdir(), "receipts-skips-")));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  writeFileSync(
+    path.join(folder, "some.test.js"),
+    `test("passes", () => {});
+    test("fails", () => expect.fail());
+    test.runIf(false)("by condition", () => {});
+    test("while running", ({ skip }) => skip());
+    test.todo("todo");
+    describe.skip("block", () => test("inside", () => {}));`,
+  );
+  writeFileSync(path.join(folder, "none.test.js"), 'describe.skip("empty", () => {});');
+  writeFileSync(path.join(folder, "broken.test.js"), 'throw new Error("cannot load");');
+  const args = ["run", "--globals", "--no-isolate", "--maxWorkers=1", "--reporter=json"];
+  const vitest = inRoot("node_modules", "vitest", "vitest.mjs");
+  spawnSync(process.execPath, [vitest, ...args, "--outputFile=report.json"], { cwd: folder });
+  const text = readFileSync(path.join(folder, "report.json"), "utf8");
+  const reports = [reportSchema.parse(JSON.parse(text))];
+
+  expect(tally(reports, folder)).toEqual({
+    unlistedSkips: [],
+    line: "1 passed, 2 failed, 5 skipped",
+  });
+  const { unlistedSkips, line } = tally(reports, folder, thisMachine());
+  expect(line).toBe("1 passed, 7 failed");
+  expect(unlistedSkips.map((message) => message.split(" was skipped")[0]).sort()).toEqual([
+    'none.test.js: "the whole file"',
+    'some.test.js: "block inside"',
+    'some.test.js: "by condition"',
+    'some.test.js: "todo"',
+    'some.test.js: "while running"',
+  ]);
+});
+
+function lineFor(file: string, fullName: string, machine: Machine, status = "skipped"): string {
+  const testResults = [
+    { name: inRoot(file), status: "passed", assertionResults: [{ fullName, status }] },
+  ];
+  const report: Report = { success: true, testResults };
+  return tally([report], root, machine).line;
+}
+
+const allowed = "0 passed, 0 failed, 1 skipped";
+const refused = "0 passed, 1 failed";
+
+test.for([
+  ["tests/action.test.ts", "actionlint accepts it", withoutPrograms, githubRunner],
+  ["tests/faults.test.ts", "disk: nothing is lost", container, githubRunner],
+  ["ledger/commands/folder-lock.test.ts", "two containers on one volume: x", container, debianRoot],
+  [
+    "engine/runs/starting/starting.test.ts",
+    "where the system has bubblewrap x",
+    githubRunner,
+    withoutPrograms,
+  ],
+] as const)(
+  "%s may skip %j only on a machine that cannot run it",
+  ([file, title, unable, able]) => {
+    expect([lineFor(file, title, unable), lineFor(file, title, able)]).toEqual([allowed, refused]);
+  },
+);
+
+test("an entry does not cover another file, another title or a todo", () => {
+  const file = "solver/race/race.test.ts";
+  const title = "another PostgreSQL of this machine gives the same bytes";
+  expect(lineFor(file, title, debianRoot)).toBe(allowed);
+  expect(lineFor("tests/faults.test.ts", title, debianRoot)).toBe(refused);
+  expect(lineFor(file, "another test", debianRoot)).toBe(refused);
+  expect(lineFor(file, title, debianRoot, "todo")).toBe(refused);
+});
+
+test("every entry names an existing file", () => {
+  expect(allowedSkips.filter(({ file }) => !existsSync(inRoot(file)))).toEqual([]);
+});
+
+test.for([
+  [{}, [], false],
+  [{ CI: "true" }, [], true],
+  [{ CI: "true" }, ["ledger/store"], true],
+  [{ CI: "true" }, ["-t", "one test"], false],
+  [{ CI: "true" }, ["tests/faults.test.ts:12"], false],
+] as const)("with environment %j and arguments %j, skips are forbidden: %s", ([env, args, is]) => {
+  expect(forbidsSkips(env, args)).toBe(is);
+});
