@@ -1,8 +1,8 @@
-import { type SpawnSyncOptions, spawn, spawnSync } from "node:child_process";
-import { once } from "node:events";
+import { type SpawnSyncOptions, spawnSync } from "node:child_process";
 import {
   chmodSync,
   existsSync,
+  globSync,
   lstatSync,
   mkdirSync,
   mkdtempSync,
@@ -10,7 +10,6 @@ import {
   readFileSync,
   rmSync,
   symlinkSync,
-  watch,
   writeFileSync,
 } from "node:fs";
 import os from "node:os";
@@ -375,39 +374,48 @@ describe("a disk that takes nothing", () => {
     },
   );
 
-  test.runIf(process.getuid?.() === 0).each(large)(
-    "%s: a folder that this user may not write in",
-    (_, words) => {
-      const locked = path.join(folder, "locked");
-      mkdirSync(locked, { recursive: true, mode: 0o555 });
-      const nobody = 65_534;
-      const args = words().slice(0, -1);
-      const { status, err } = run([...args, path.join(locked, "r")], {
-        uid: nobody,
-        gid: nobody,
-      });
-      expect(err).toMatch(/permission denied/);
-      expect(status).toBe(2);
-      expect(readdirSync(locked)).toEqual([]);
-    },
-  );
+  test.each(large)("%s: a folder that this user may not write in", (_, words) => {
+    const locked = path.join(folder, "locked");
+    mkdirSync(locked, { recursive: true, mode: 0o555 });
+    const nobody = 65_534;
+    // Root may write anywhere.
+    const user = process.getuid?.() === 0 ? { uid: nobody, gid: nobody } : {};
+    const args = words().slice(0, -1);
+    const { status, err } = run([...args, path.join(locked, "r")], user);
+    expect(err).toMatch(/permission denied/);
+    expect(status).toBe(2);
+    expect(readdirSync(locked)).toEqual([]);
+  });
+
+  /** Preloaded into a program: sends it SIGKILL halfway through its first write to a file. */
+  const killer = `
+    import fs from "node:fs";
+    import { syncBuiltinESMExports } from "node:module";
+    const { writeFileSync } = fs;
+    fs.writeFileSync = (file, text) => {
+      if (file === 1 || file === 2) return writeFileSync(file, text);
+      writeFileSync(file, text.slice(0, Math.ceil(text.length / 2)));
+      process.kill(process.pid, "SIGKILL");
+    };
+    syncBuiltinESMExports();`;
 
   test.each(large)(
-    "%s: killed while it writes, the result is the old one or the new one",
-    async (_, words) => {
+    "%s: SIGKILL in the middle of a write leaves the old result intact",
+    (_, words) => {
       write("result.json", "old");
       const [program = "", ...args] = words();
-      const child = spawn(process.execPath, [programs.get(program) ?? "", ...args], {
-        cwd: folder,
-        stdio: "ignore",
-      });
+      const preload = `--import=./${write("killer.mjs", killer)}`;
       const before = new Set(readdirSync(folder));
-      // The moment something changes in the folder, the result is being written.
-      const watcher = watch(folder, () => child.kill("SIGKILL"));
-      await once(child, "exit");
-      watcher.close();
-      const text = readFileSync(path.join(folder, "result.json"), "utf8");
-      if (text !== "old") JSON.parse(text);
+      const { signal, stderr } = spawnSync(
+        process.execPath,
+        [preload, programs.get(program) ?? "", ...args],
+        { cwd: folder, encoding: "utf8" },
+      );
+      expect(signal, stderr).toBe("SIGKILL");
+      expect(readFileSync(path.join(folder, "result.json"), "utf8")).toBe("old");
+      // The partial result proves that the kill came during the write.
+      const drafts = globSync(".unfinished-*/*", { cwd: folder });
+      expect(drafts.map((name) => readFileSync(path.join(folder, name), "utf8")[0])).toEqual(["{"]);
       for (const name of readdirSync(folder)) {
         if (!before.has(name)) rmSync(path.join(folder, name), { recursive: true });
       }
