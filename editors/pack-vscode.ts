@@ -1,15 +1,10 @@
-import { mkdir, readFile, writeFile } from "node:fs/promises";
+import { mkdir, writeFile } from "node:fs/promises";
 import path from "node:path";
-import { build } from "esbuild";
-import { strToU8, zipSync } from "fflate";
 import { say } from "receipts/terminal.ts";
 import { readArguments } from "../scripts/arguments.ts";
-import { installWhereUsed } from "../scripts/dependencies/install-where-used.ts";
 import { inRoot } from "../scripts/paths.ts";
-import { bosatsuTokens } from "../site/highlight/bosatsu-tokens.ts";
-import { textMateOf } from "../site/highlight/textmate.ts";
 import self from "./vscode/package.json" with { type: "json" };
-import { type Entry, vsixEntries } from "./vscode/vsix.ts";
+import { packExtension } from "./vscode-archive.ts";
 
 const usage = `npm run vscode
 
@@ -18,8 +13,6 @@ Install it with: code --install-extension build/packages/bosatsu-${self.version}
 
 Exit status: 0 made; anything else, not.`;
 
-const folder = path.join(import.meta.dirname, "vscode");
-
 const { values } = readArguments("vscode", {
   options: { help: { type: "boolean", short: "h", default: false } },
 });
@@ -27,50 +20,11 @@ if (values.help) say(usage);
 else await pack();
 
 async function pack(): Promise<void> {
-  installWhereUsed("editors/vscode", "what the extension is made of");
-  const here = (name: string) => path.join(folder, name);
-  const text = (name: string) => readFile(here(name), "utf8");
-  const { dependencies: _, private: __, ...manifest } = self;
-  const files: readonly Entry[] = [
-    { path: "package.json", text: `${JSON.stringify(manifest, null, 2)}\n` },
-    { path: "README.md", text: await text("README.md") },
-    { path: "LICENSE.txt", text: await readFile(inRoot("LICENSE"), "utf8") },
-    { path: "language-configuration.json", text: await text("language-configuration.json") },
-    { path: "bosatsu.tmLanguage.json", text: JSON.stringify(textMateOf(bosatsuTokens)) },
-    { path: "extension.cjs", text: await bundle(here("extension.cjs"), "cjs") },
-    { path: "yichus.mjs", text: await bundle(inRoot("solver", "main.ts"), "esm") },
-  ];
-
-  const entries = vsixEntries(self, files).map((it) => [it.path, strToU8(it.text)] as const);
   const target = inRoot("build", "packages");
   await mkdir(target, { recursive: true });
   const file = path.join(target, `${self.name}-${self.version}.vsix`);
-  // The oldest time that a zip archive can hold: the same bytes on each build.
-  await writeFile(file, zipSync(Object.fromEntries(entries), { mtime: "1980-01-01T00:00:00" }));
+  await writeFile(file, await packExtension());
   say(
     `${path.relative(inRoot(), file)}. Install it with: code --install-extension ${path.relative(inRoot(), file)}`,
   );
-}
-
-async function bundle(entry: string, format: "cjs" | "esm"): Promise<string> {
-  const { outputFiles } = await build({
-    absWorkingDir: inRoot(),
-    entryPoints: [entry],
-    bundle: true,
-    write: false,
-    minify: true,
-    platform: "node",
-    target: "node22",
-    format,
-    external: ["vscode", "pg-native"],
-    banner:
-      format === "esm"
-        ? {
-            js: "import { createRequire as requireFrom } from 'node:module'; const require = requireFrom(import.meta.url);",
-          }
-        : {},
-  });
-  const [file] = outputFiles;
-  if (file === undefined) throw new Error(`nothing was made of ${entry}`);
-  return file.text;
 }

@@ -1,5 +1,3 @@
-import { readFileSync } from "node:fs";
-import path from "node:path";
 import { expect, test } from "vitest";
 import self from "./package.json" with { type: "json" };
 import { vsixEntries } from "./vsix.ts";
@@ -19,15 +17,4 @@ test("an archive names what it is, escaped, and holds its files below extension/
   const endings = entries[1]?.text ?? "";
   for (const ending of [".md", ".json", ".cjs", ".mjs", ".txt"])
     expect(endings).toContain(`"${ending}"`);
-});
-
-test("what the extension declares is made by the build", () => {
-  const build = readFileSync(path.join(import.meta.dirname, "../pack-vscode.ts"), "utf8");
-  const { languages, grammars } = self.contributes;
-  const named = [
-    self.main,
-    ...languages.map((it) => it.configuration),
-    ...grammars.map((it) => it.path),
-  ];
-  for (const file of named) expect(build).toContain(`path: "${file.replace("./", "")}"`);
 });

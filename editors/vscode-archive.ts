@@ -1,0 +1,52 @@
+import { readFile } from "node:fs/promises";
+import path from "node:path";
+import { build } from "esbuild";
+import { strToU8, zipSync } from "fflate";
+import { inRoot } from "../scripts/paths.ts";
+import { bosatsuTokens } from "../site/highlight/bosatsu-tokens.ts";
+import { textMateOf } from "../site/highlight/textmate.ts";
+import self from "./vscode/package.json" with { type: "json" };
+import { type Entry, vsixEntries } from "./vscode/vsix.ts";
+
+/** Returns the `.vsix` archive of the extension, with the language server inside. */
+export async function packExtension(): Promise<Uint8Array> {
+  const here = (name: string) => path.join(import.meta.dirname, "vscode", name);
+  const text = (name: string) => readFile(here(name), "utf8");
+  const { peerDependencies: _, private: __, ...manifest } = self;
+  const files: readonly Entry[] = [
+    { path: "package.json", text: `${JSON.stringify(manifest, null, 2)}\n` },
+    { path: "README.md", text: await text("README.md") },
+    { path: "LICENSE.txt", text: await readFile(inRoot("LICENSE"), "utf8") },
+    { path: "language-configuration.json", text: await text("language-configuration.json") },
+    { path: "bosatsu.tmLanguage.json", text: JSON.stringify(textMateOf(bosatsuTokens)) },
+    { path: "extension.cjs", text: await bundle(here("extension.cjs"), "cjs") },
+    { path: "yichus.mjs", text: await bundle(inRoot("solver", "main.ts"), "esm") },
+  ];
+
+  const entries = vsixEntries(self, files).map((it) => [it.path, strToU8(it.text)] as const);
+  // The oldest time that a zip archive can hold: the same bytes on each build.
+  return zipSync(Object.fromEntries(entries), { mtime: "1980-01-01T00:00:00" });
+}
+
+async function bundle(entry: string, format: "cjs" | "esm"): Promise<string> {
+  const { outputFiles } = await build({
+    absWorkingDir: inRoot(),
+    entryPoints: [entry],
+    bundle: true,
+    write: false,
+    minify: true,
+    platform: "node",
+    target: "node22",
+    format,
+    external: ["vscode", "pg-native"],
+    banner:
+      format === "esm"
+        ? {
+            js: "import { createRequire as requireFrom } from 'node:module'; const require = requireFrom(import.meta.url);",
+          }
+        : {},
+  });
+  const [file] = outputFiles;
+  if (file === undefined) throw new Error(`nothing was made of ${entry}`);
+  return file.text;
+}

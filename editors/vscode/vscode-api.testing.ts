@@ -1,0 +1,131 @@
+import { fileURLToPath, pathToFileURL } from "node:url";
+
+// A stand-in for the `vscode` module, which exists only inside the editor. It implements what the
+// language client needs to open a document, show diagnostics and rename. Everything else does nothing.
+
+type RenameProvider = {
+  readonly provideRenameEdits: (...args: readonly unknown[]) => Promise<WorkspaceEdit>;
+};
+
+class Position {
+  readonly line: number;
+  readonly character: number;
+  constructor(line: number, character: number) {
+    this.line = line;
+    this.character = character;
+  }
+}
+
+/** Records each edit as `line:character-line:character text`, by file. */
+class WorkspaceEdit {
+  readonly edits: Record<string, readonly string[]> = {};
+  set(uri: Uri, edits: readonly (TextEdit | readonly [TextEdit, unknown])[]): void {
+    this.edits[uri.fsPath] = edits.map((it) => (it instanceof TextEdit ? it : it[0]).description);
+  }
+}
+
+class Range {
+  readonly description: string;
+  constructor(...[line, character, endLine, endCharacter]: readonly number[]) {
+    this.description = `${line}:${character}-${endLine}:${endCharacter}`;
+  }
+}
+
+class TextEdit {
+  readonly description: string;
+  constructor(range: Range, text: string) {
+    this.description = `${range.description} ${text}`;
+  }
+}
+
+class Diagnostic {
+  readonly message: string;
+  constructor(_: Range, message: string) {
+    this.message = message;
+  }
+}
+
+class CancellationTokenSource {
+  readonly token = { isCancellationRequested: false, onCancellationRequested: inert() };
+  cancel(): void {
+    this.token.isCancellationRequested = true;
+  }
+}
+
+type Uri = ReturnType<typeof parseUri>;
+
+function parseUri(uri: string) {
+  return { scheme: "file", fsPath: fileURLToPath(uri), toString: () => uri };
+}
+
+/** Returns the API of an editor that has one folder and one document open, and what it has been told. */
+export function createVscode(folder: string, file: string, text: string) {
+  const uriOf = (it: string) => parseUri(pathToFileURL(it).href);
+  const document = { uri: uriOf(file), languageId: "bosatsu", version: 1, getText: () => text };
+  const diagnostics = new Map<string, readonly string[]>();
+  const watched: unknown[] = [];
+  const errors: string[] = [];
+  let renameProvider: RenameProvider | undefined;
+  const logError = (message: string) => void errors.push(message);
+  const api = inert({
+    __esModule: true,
+    version: "1.200.0",
+    ...{ Position, Range, TextEdit, WorkspaceEdit, Diagnostic, CancellationTokenSource },
+    Uri: { parse: parseUri, file: uriOf },
+    env: { appName: "Test", language: "en" },
+    window: inert({
+      createOutputChannel: () => inert({ error: logError }),
+      showErrorMessage: async (message: string) => logError(message),
+    }),
+    workspace: inert({
+      workspaceFolders: [{ uri: uriOf(folder), name: "project", index: 0 }],
+      textDocuments: [document],
+      getConfiguration: () => ({ get: (_: string, otherwise: unknown) => otherwise }),
+      createFileSystemWatcher: (pattern: unknown) => {
+        watched.push(pattern);
+        return inert();
+      },
+    }),
+    languages: inert({
+      match: () => 10,
+      createDiagnosticCollection: () =>
+        inert({
+          set: (uri: Uri, found: readonly Diagnostic[]) =>
+            diagnostics.set(
+              uri.fsPath,
+              found.map((it) => it.message),
+            ),
+        }),
+      registerRenameProvider: (_: unknown, provider: RenameProvider) => {
+        renameProvider = provider;
+        return inert();
+      },
+    }),
+  });
+  const rename = async (line: number, character: number, name: string) => {
+    const { token } = new CancellationTokenSource();
+    const position = new Position(line, character);
+    return (await renameProvider?.provideRenameEdits(document, position, name, token))?.edits;
+  };
+  return { api, diagnostics, watched, errors, rename };
+}
+
+/** Returns an object with the given members. Any other member can be called, extended or iterated. */
+function inert(members: object = {}): object {
+  const defaults = {
+    [Symbol.toPrimitive]: () => "",
+    [Symbol.iterator]: () => [].values(),
+  };
+  return new Proxy(
+    Object.assign(function stub() {}, defaults, members),
+    {
+      get: (target, name) => {
+        // A `then` member would make the object look like a promise.
+        if (!(name in target) && name !== "then") Reflect.set(target, name, inert());
+        return Reflect.get(target, name);
+      },
+      apply: () => inert(),
+      construct: () => inert(),
+    },
+  );
+}
