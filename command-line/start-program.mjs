@@ -9,7 +9,7 @@ export function startProgram(name, load) {
   const isBundled = typeof BUNDLED_FOR !== "undefined";
   const version = process.versions.node;
   const fits = isBundled
-    ? Number(version.split(".")[0]) >= BUNDLED_FOR
+    ? rank(version) >= rank(BUNDLED_FOR)
     : Boolean(process.features.typescript);
   if (fits) {
     // Node keeps what it compiled in the system's temporary folder, by the digest of each source: the next
@@ -23,4 +23,10 @@ export function startProgram(name, load) {
   const needed = isBundled ? BUNDLED_FOR : 24;
   process.stderr.write(`${name} needs Node ${needed} or newer, and this is Node ${version}.\n`);
   process.exitCode = 2;
+}
+
+/** Returns a number that orders versions such as "20" and "20.12.1" by their major and minor parts. */
+function rank(version) {
+  const [major, minor = 0] = version.split(".").map(Number);
+  return major * 1000 + minor;
 }

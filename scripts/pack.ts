@@ -13,6 +13,7 @@ bundled, without TypeScript, each with its README, an example, a manual page and
 is inside. Try one: npm install ./build/packages/yichus-0.1.0.tgz
 Makes receipts-VERSION.tgz too, the engine for any program, and receipts-astro-VERSION.tgz, its integration for a
 site that Astro builds.
+Where RECEIPTS_REPOSITORY or GitHub's variables give the repository's address, the packages link to it.
 
 Exit status: 0 made; anything else, not.`;
 
@@ -23,17 +24,15 @@ if (values.help) {
   say(usage);
 } else {
   await mkdir(inRoot("build", "packages"), { recursive: true });
-  for (const program of ["yichus", "evenly"] as const) {
-    const { version, bytes } = await programPackage(program);
-    const name = `${program}-${version}.tgz`;
-    await writeFile(inRoot("build", "packages", name), bytes);
-    say(`build/packages/${name}`);
-  }
-  for (const [name, { version, bytes }] of [
-    ["receipts", await enginePackage()],
-    ["receipts-astro", await astroPackage()],
-  ] as const) {
-    const file = `${name}-${version}.tgz`;
+  const packages = [
+    await programPackage("yichus"),
+    await programPackage("evenly"),
+    await enginePackage(),
+    await astroPackage(),
+  ];
+  for (const { name, version, bytes } of packages) {
+    // The name that `npm pack` would give it.
+    const file = `${name.replace(/^@(.+)\//, "$1-")}-${version}.tgz`;
     await writeFile(inRoot("build", "packages", file), bytes);
     say(`build/packages/${file}`);
   }

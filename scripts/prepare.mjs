@@ -17,7 +17,7 @@ if (packed === "null") {
   rmSync(headers, { recursive: true, force: true });
   // npx remembers where a checkout had its programs when it first ran them: a bundle that an earlier install
   // left there leads to the sources.
-  for (const program of ["yichus", "evenly"]) {
+  for (const program of ["yichus", "evenly", "receipts"]) {
     const bundle = path.join(root, "build", "from-git", `${program}.mjs`);
     const start = `#!/usr/bin/env node\nimport "../../scripts/pack/bin/${program}.mjs";\n`;
     if (existsSync(bundle)) writeFileSync(bundle, start);

@@ -60,13 +60,15 @@ function repository(): string {
   return folder;
 }
 
-test("npm installs both programs from the address of the repository", () => {
+test("npm installs three working programs from the address of the repository", () => {
   const folder = path.join(scratch, "empty");
   mkdirSync(folder);
   const run = (program: string, ...args: readonly string[]) =>
     execFileSync(program, args, {
       cwd: folder,
       encoding: "utf8",
+      // `receipts accept` refuses to run in CI.
+      env: { ...process.env, CI: undefined, GITHUB_ACTIONS: undefined },
       stdio: ["ignore", "pipe", "pipe"],
     });
   run(
@@ -80,6 +82,25 @@ test("npm installs both programs from the address of the repository", () => {
   const { version } = JSON.parse(readFileSync(path.join(root, "solver", "package.json"), "utf8"));
   const installed = path.join(folder, "node_modules", ".bin");
   expect(run(path.join(installed, "yichus"), "--version")).toBe(`${version}\n`);
+  const admission = [
+    "ledger.bosatsu",
+    "ledger.spec.bosatsu",
+    "ledger_handlers.bosatsu",
+    "--batch",
+    "batch-sample.json",
+  ];
+  cpSync(path.join(root, "content", "demos", "admission"), folder, { recursive: true });
+  expect(run(path.join(installed, "yichus"), "admit", ...admission)).toContain("admitted");
+
+  // A Node run and `publish` both need files that lie beside the bundle.
+  const receipts = (...args: readonly string[]) => run(path.join(installed, "receipts"), ...args);
+  writeFileSync(path.join(folder, "answer.mjs"), "console.log(6 * 7);\n");
+  receipts("init");
+  receipts("add", "demo/answer", "--", "node", "answer.mjs");
+  receipts("accept");
+  receipts("publish", "published");
+  expect(receipts("audit", "published")).toContain("clean");
+
   const events = path.join(root, "content", "demos", "ledger", "kyoto", "events.json");
   expect(run(path.join(installed, "evenly"), "verify-ledger", "--events", events)).toMatch(
     /clean\n$/,

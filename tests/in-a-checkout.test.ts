@@ -11,6 +11,7 @@ afterAll(() => copy.remove());
 test.for([
   ["yichus", "solver"],
   ["evenly", "ledger"],
+  ["receipts", "engine"],
 ] as const)("`npx --no -- %s` runs the sources as they are now", ([program, folder]) => {
   const manifest = path.join(copy.folder, folder, "package.json");
   const text = readFileSync(manifest, "utf8");

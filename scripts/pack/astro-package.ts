@@ -2,19 +2,10 @@ import { globSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import path from "node:path";
 import { build, type Plugin } from "esbuild";
-import * as z from "zod";
 import { cachedFrom, sources } from "../cache.ts";
 import { inRoot } from "../paths.ts";
-import { archiveOf } from "./archive.ts";
 import { declarationsOf } from "./declarations.ts";
-import { thirdPartyNotice } from "./third-party.ts";
-
-const manifestSchema = z.object({
-  name: z.string(),
-  version: z.string(),
-  license: z.string(),
-  description: z.string(),
-});
+import { manifestIn, type NpmPackage, npmPackage } from "./npm-package.ts";
 
 /** An import of a module of ours in an Astro file, by the way to it. */
 const ownImport = /(?<= from "\.{1,2}\/[^"]+)\.ts(?=";)/g;
@@ -31,10 +22,7 @@ const besides: Plugin = {
  * Returns the package of the integration for Astro: its components as they are, which a site compiles, and the
  * modules behind them in JavaScript with all that they need.
  */
-export async function astroPackage(): Promise<{
-  readonly version: string;
-  readonly bytes: Buffer;
-}> {
+export async function astroPackage(): Promise<NpmPackage> {
   const folder = inRoot("astro");
   const pages = globSync("{components,layouts,pages,parts}/*.astro", { cwd: folder }).sort();
   const texts = new Map<string, string>();
@@ -64,40 +52,33 @@ export async function astroPackage(): Promise<{
     metafile: true,
     plugins: [besides],
   });
-  const manifest = manifestSchema.parse(
-    JSON.parse(await readFile(path.join(folder, "package.json"), "utf8")),
-  );
   const files = new Map<string, Uint8Array>([
-    ["package.json", Buffer.from(`${JSON.stringify(packed(manifest), null, 2)}\n`)],
     ["index.d.ts", await cachedFrom(() => sources(...typesFrom), types)],
-    ["LICENSE", await readFile(inRoot("LICENSE"))],
-    ["THIRD-PARTY.txt", Buffer.from(thirdPartyNotice(Object.keys(metafile.inputs)))],
   ]);
-  for (const name of ["README.md", "styles.css", "components/index.ts"]) {
+  for (const name of ["styles.css", "components/index.ts"]) {
     files.set(name, await readFile(path.join(folder, name)));
   }
   for (const [page, text] of texts) files.set(page, Buffer.from(text));
   for (const { path: file, contents } of outputFiles) {
     files.set(path.relative(folder, file).split(path.sep).join("/"), contents);
   }
-  return { version: manifest.version, bytes: await archiveOf(files) };
-}
-
-function packed(manifest: z.output<typeof manifestSchema>): object {
-  return {
-    ...manifest,
-    type: "module",
-    keywords: ["astro", "astro-integration", "withastro"],
-    engines: { node: ">=22.13" },
-    exports: {
+  return npmPackage({
+    workspace: "astro",
+    readme: "README.md",
+    oldestNode: "22.13",
+    modules: {
       ".": { types: "./index.d.ts", default: "./index.mjs" },
       "./components": "./components/index.ts",
-      "./package.json": "./package.json",
     },
-    peerDependencies: { astro: ">=5 <8", receipts: manifest.version },
-    // npm would else ask its registry for a package of this name.
-    peerDependenciesMeta: { receipts: { optional: true } },
-  };
+    fields: {
+      keywords: ["astro", "astro-integration", "withastro"],
+      peerDependencies: { astro: ">=5 <8", receipts: manifestIn("engine").version },
+      // npm would else ask its registry for a package of this name.
+      peerDependenciesMeta: { receipts: { optional: true } },
+    },
+    bundled: Object.keys(metafile.inputs),
+    files,
+  });
 }
 
 const typesFrom = [

@@ -1,27 +1,22 @@
 import { execFile } from "node:child_process";
-import { mkdir, readFile, rm } from "node:fs/promises";
+import { mkdir, rm } from "node:fs/promises";
 import path from "node:path";
 import { promisify } from "node:util";
 import type { programsTakenHome } from "@receipts/formats/take-home.ts";
-import * as z from "zod";
 import { cachedFrom, sources } from "../cache.ts";
 import { inRoot } from "../paths.ts";
-import { bundleProgram, librariesOf } from "../programs/bundle.ts";
-import { archiveOf } from "./archive.ts";
+import { bundleAsCommonJs, bundleProgram, librariesOf, oldestNode } from "../programs/bundle.ts";
 import { declarationsOf } from "./declarations.ts";
 import { filesIn } from "./files-in.ts";
-import { thirdPartyNotice } from "./third-party.ts";
+import {
+  type Modules,
+  manifestIn,
+  type NpmPackage,
+  npmPackage,
+  repositoryFields,
+} from "./npm-package.ts";
 
 type Program = (typeof programsTakenHome)[number];
-
-type ProgramPackage = { readonly version: string; readonly bytes: Buffer };
-
-const manifestSchema = z.object({
-  version: z.string(),
-  license: z.string(),
-  description: z.string(),
-  dependencies: z.record(z.string(), z.string()),
-});
 
 /** Each program's folder, the dependencies that stay outside its bundle, and its example. */
 const contents = {
@@ -32,6 +27,9 @@ const contents = {
     example: "content/demos/ledger/kyoto",
   },
 } as const satisfies Record<Program, unknown>;
+
+/** Modules that tests import. Jest loads only CommonJS unless it is given a flag, so they come in both formats. */
+const alsoCommonJs = ["race"];
 
 /** Files dropped from those dependencies: other builds of the same code, and unused extensions. */
 const leftOut = /\.(?:map|cjs|cts|tar\.gz)$/;
@@ -49,47 +47,34 @@ const madeFrom = [
  * Returns a program's npm package, which installs without a network. It is cached, since the same sources
  * give the same bytes.
  */
-export async function programPackage(program: Program): Promise<ProgramPackage> {
-  const { version } = await manifestOf(program);
+export async function programPackage(program: Program): Promise<NpmPackage> {
+  const { folder } = contents[program];
+  const { name, version } = manifestIn(folder);
   const bytes = await cachedFrom(
-    () => [program, ...sources(...madeFrom)],
-    () => makePackage(program),
+    () => [program, JSON.stringify(repositoryFields(folder)), ...sources(...madeFrom)],
+    async () => (await makePackage(program)).bytes,
   );
-  return { version, bytes };
+  return { name, version, bytes };
 }
 
-async function makePackage(program: Program): Promise<Buffer> {
+async function makePackage(program: Program): Promise<NpmPackage> {
   const { folder, kept, example } = contents[program];
-  const target = inRoot("build", "packages", program);
-  await rm(target, { recursive: true, force: true });
-  await mkdir(target, { recursive: true });
-  const inputs = await bundleProgram(program, path.join(target, "bin"), { asPackage: true });
-  const manifest = await manifestOf(program);
-  const written = {
-    name: program,
-    version: manifest.version,
-    license: manifest.license,
-    description: manifest.description,
-    type: "module",
-    engines: { node: ">=20" },
-    bin: { [program]: `bin/${program}.mjs` },
-    exports: exportsOf(program),
-    man: [`man/${program}.1`],
-    dependencies: Object.fromEntries(kept.map((name) => [name, manifest.dependencies[name]])),
-    bundleDependencies: kept,
-  };
+  const bin = inRoot("build", "packages", program, "bin");
+  await rm(path.dirname(bin), { recursive: true, force: true });
+  await mkdir(bin, { recursive: true });
+  const bundled = [...(await bundleProgram(program, bin, { asPackage: true }))];
+  for (const [name, module] of Object.entries(librariesOf(program))) {
+    if (!alsoCommonJs.includes(name)) continue;
+    bundled.push(...(await bundleAsCommonJs(module, path.join(bin, `${name}.cjs`))));
+  }
   const manual = await promisify(execFile)(process.execPath, [
-    path.join(target, "bin", `${program}.mjs`),
+    path.join(bin, `${program}.mjs`),
     "--manual",
   ]);
   const files = new Map<string, Buffer>([
-    ["package.json", Buffer.from(`${JSON.stringify(written, null, 2)}\n`)],
-    ["THIRD-PARTY.txt", Buffer.from(thirdPartyNotice(inputs))],
     [`man/${program}.1`, Buffer.from(manual.stdout)],
     ...(await typesOf(program)),
-    ["LICENSE", await readFile(inRoot("LICENSE"))],
-    ["README.md", await readFile(inRoot(folder, "PACKAGE.md"))],
-    ...(await filesIn(path.join(target, "bin"), "bin")),
+    ...(await filesIn(bin, "bin")),
     ...(await filesIn(inRoot(example), "example")),
   ]);
   for (const name of kept) {
@@ -98,26 +83,44 @@ async function makePackage(program: Program): Promise<Buffer> {
       if (!leftOut.test(file)) files.set(file, bytes);
     }
   }
-  return archiveOf(files);
+  const { dependencies } = manifestIn(folder);
+  return npmPackage({
+    workspace: folder,
+    readme: "PACKAGE.md",
+    oldestNode,
+    modules: modulesOf(program),
+    fields: {
+      bin: { [program]: `bin/${program}.mjs` },
+      man: [`man/${program}.1`],
+      dependencies: Object.fromEntries(kept.map((name) => [name, dependencies[name]])),
+      bundleDependencies: kept,
+    },
+    bundled,
+    files,
+  });
 }
 
-async function manifestOf(program: Program): Promise<z.output<typeof manifestSchema>> {
-  const text = await readFile(inRoot(contents[program].folder, "package.json"), "utf8");
-  return manifestSchema.parse(JSON.parse(text));
-}
-
-/** Returns the package's `exports` field. */
-function exportsOf(program: Program): object {
+function modulesOf(program: Program): Modules {
   const modules = Object.keys(librariesOf(program)).map((name) => [
     name === "index" ? "." : `./${name}`,
-    { types: `./bin/${name}.d.ts`, default: `./bin/${name}.mjs` },
+    {
+      ...(alsoCommonJs.includes(name)
+        ? { require: { types: `./bin/${name}.d.cts`, default: `./bin/${name}.cjs` } }
+        : {}),
+      types: `./bin/${name}.d.ts`,
+      default: `./bin/${name}.mjs`,
+    },
   ]);
-  return { ...Object.fromEntries(modules), "./package.json": "./package.json" };
+  return Object.fromEntries(modules);
 }
 
-/** Returns one self-contained declaration file for each module. */
+/** Returns one self-contained declaration file for each module and format. */
 async function typesOf(program: Program): Promise<readonly (readonly [string, Buffer])[]> {
   const modules = Object.entries(librariesOf(program));
   const types = await declarationsOf(modules.map(([, file]) => file));
-  return modules.map(([name], index) => [`bin/${name}.d.ts`, Buffer.from(types[index] ?? "")]);
+  return modules.flatMap(([name], index) =>
+    (alsoCommonJs.includes(name) ? ["d.ts", "d.cts"] : ["d.ts"]).map(
+      (ending) => [`bin/${name}.${ending}`, Buffer.from(types[index] ?? "")] as const,
+    ),
+  );
 }

@@ -24,7 +24,7 @@ export function isProgram(name: string): name is Program {
 }
 
 /** Bundles refuse to start on an older Node. */
-const oldestNode = 20;
+export const oldestNode = "20";
 
 /**
  * Returns the modules that a program's package exports, by name: `index` is the `index.ts`
@@ -122,7 +122,7 @@ export async function bundleProgram(
     splitting: true,
     format: "esm",
     plugins: [libraryInterfaces, emptyCluster, ...(script ? [script.launcher] : [])],
-    define: { BUNDLED_FOR: String(oldestNode) },
+    define: { BUNDLED_FOR: JSON.stringify(oldestNode) },
     // Packages written as CommonJS ask for node:* through require.
     banner: {
       js: "import { createRequire as requireFrom } from 'node:module'; const require = requireFrom(import.meta.url);",
@@ -130,6 +130,19 @@ export async function bundleProgram(
   });
   await made;
   return Object.keys({ ...metafile.inputs, ...script?.inputs }).sort();
+}
+
+/** Bundles a library module into one CommonJS file. Returns its inputs, as `bundleProgram` does. */
+export async function bundleAsCommonJs(module: string, file: string): Promise<readonly string[]> {
+  const { metafile } = await build({
+    ...shared,
+    entryPoints: [module],
+    outfile: file,
+    format: "cjs",
+    supported: { "dynamic-import": false },
+    define: { "import.meta.filename": "__filename" },
+  });
+  return Object.keys(metafile.inputs);
 }
 
 /**

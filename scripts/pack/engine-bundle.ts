@@ -1,0 +1,50 @@
+import { readFile } from "node:fs/promises";
+import path from "node:path";
+import { build } from "esbuild";
+import { inRoot, root } from "../paths.ts";
+
+/** The engine reads `Dirent.parentPath`, which Node 20.12 added. The bundle refuses to start on an older Node. */
+export const oldestNode = "20.12";
+
+/** Files that the engine hands on or gives to Node as they are; they lie beside the bundle. */
+const assets = [
+  "audit/audit.mjs",
+  "runs/starting/peak-memory.cjs",
+  "runs/starting/shuffle-listings.mjs",
+];
+
+/**
+ * Bundles the engine as `receipts.mjs` and `index.mjs`. Returns the files, which belong in one directory, and the
+ * inputs of the bundle.
+ */
+export async function bundleEngine(): Promise<{
+  readonly files: ReadonlyMap<string, Uint8Array>;
+  readonly inputs: readonly string[];
+}> {
+  const { metafile, outputFiles } = await build({
+    // Nothing is written, so that several callers can pack at once.
+    write: false,
+    absWorkingDir: root,
+    metafile: true,
+    entryPoints: { receipts: "engine/receipts.mjs", index: "engine/index.ts" },
+    outdir: "bin",
+    outExtension: { ".js": ".mjs" },
+    bundle: true,
+    splitting: true,
+    platform: "node",
+    format: "esm",
+    target: `node${oldestNode}`,
+    inject: [inRoot("scripts", "programs", "since-node-20.ts")],
+    define: { BUNDLED_FOR: JSON.stringify(oldestNode) },
+    // Packages written as CommonJS ask for node:* through require.
+    banner: {
+      js: "import { createRequire as requireFrom } from 'node:module'; const require = requireFrom(import.meta.url);",
+    },
+    logLevel: "warning",
+  });
+  const files = new Map(outputFiles.map((file) => [path.basename(file.path), file.contents]));
+  for (const asset of assets) {
+    files.set(path.basename(asset), await readFile(inRoot("engine", asset)));
+  }
+  return { files, inputs: Object.keys(metafile.inputs) };
+}

@@ -1,0 +1,45 @@
+// The types of the `receipts` package. Generated declarations would expose the engine's internals and depend on zod,
+// so these are written out, and tests/engine-package.test.ts has the compiler compare them with engine/index.ts.
+
+declare const fromRefresh: unique symbol;
+
+/** The result of `refresh`. Pass it to `publishInto` unchanged. */
+export type Rerun = {
+  readonly [fromRefresh]: true;
+  /** One entry for each run in the manifest. */
+  readonly judged: readonly {
+    readonly row: { readonly id: string };
+    readonly verdict: "good" | "bad" | "fail" | "unknown" | "unavailable" | "edited";
+    /** Absent when no process was started. */
+    readonly exitCode?: number;
+    /** True when a cached result was used. */
+    readonly isReused?: boolean;
+  }[];
+};
+
+/** The size of the published site. */
+export type Published = { readonly files: number; readonly bytes: number };
+
+/** A result differs from the accepted one. The message names the run, the difference and the fix. */
+export declare class NotGood extends Error {}
+
+/**
+ * Executes the runs whose inputs, program or tools have changed, and writes `artifacts/`. Executes every run in CI
+ * and in a deploy. Throws `NotGood` when a result differs from the accepted one.
+ */
+export declare function refresh(options: {
+  /** Execute every run, even if its result is cached. */
+  readonly all?: boolean;
+  /** Receives each line of the report. */
+  readonly tell: (line: string) => void;
+}): Promise<Rerun>;
+
+/** Returns whether cached results may be used with these environment variables. */
+export declare function mayReuse(environment: Record<string, string | undefined>): boolean;
+
+/** Writes the manifest, every input and output, their digests and `audit.mjs` into the site's directory. */
+export declare function publishInto(
+  folder: string,
+  rerun: Rerun,
+  options: { readonly startedOn: Date },
+): Promise<Published>;
