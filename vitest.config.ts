@@ -91,7 +91,7 @@ export default defineConfig({
     projects: [
       inNode("programs", "{formats,ledger,solver}"),
       { extends: true, test: { name: "vite", include: throughVite } },
-      inNode("others", "{astro,bench,command-line,disk,editors,engine,scripts,site,tests}"),
+      inNode("others", "{astro,bench,command-line,disk,editors,engine,lib,scripts,site,tests}"),
     ],
   },
 });

@@ -10,7 +10,7 @@ import {
 } from "@receipts/formats/benchmark.ts";
 import { commitOf, machine } from "receipts/runs/machine.ts";
 import { complain, say } from "receipts/terminal.ts";
-import { installations, versionOf } from "../scripts/servers/postgres.ts";
+import { installations } from "../scripts/servers/postgres.ts";
 import { compare, comparisonText } from "./harness/compare.ts";
 import { measureAll } from "./harness/measure.ts";
 import { onto } from "./harness/onto.ts";
@@ -153,7 +153,7 @@ async function canWrite(file: string): Promise<boolean> {
 
 async function serverVersion(): Promise<string | null> {
   const [installation] = await installations();
-  return installation === undefined ? null : versionOf(installation);
+  return installation?.name ?? null;
 }
 
 /** Processes that wanted to run in the last minute, on average. */

@@ -2,25 +2,25 @@
 // This file reports that Node is too old, so it must use only syntax that old versions can parse.
 
 /**
- * Loads a program, or says which Node it needs, with exit status 2. Sources take one that reads TypeScript; a
- * bundle takes the version that it was made for, which the bundler writes in the place of `BUNDLED_FOR`.
+ * Loads a program, or reports the Node version that it needs, with exit code 2. Sources need Node 22.12, and go
+ * through tsx where Node cannot strip types. A bundle needs the version in `BUNDLED_FOR`, which the bundler defines.
  */
 export function startProgram(name, load) {
   const isBundled = typeof BUNDLED_FOR !== "undefined";
   const version = process.versions.node;
-  const fits = isBundled
-    ? rank(version) >= rank(BUNDLED_FOR)
-    : Boolean(process.features.typescript);
-  if (fits) {
+  const needed = isBundled ? BUNDLED_FOR : "22.12";
+  if (rank(version) >= rank(needed)) {
     // Node keeps what it compiled in the system's temporary folder, by the digest of each source: the next
     // start takes a third of the time. `NODE_DISABLE_COMPILE_CACHE=1` keeps nothing.
     const { enableCompileCache } = process.getBuiltinModule
       ? process.getBuiltinModule("module")
       : {};
     if (enableCompileCache) enableCompileCache();
-    return load();
+    if (isBundled || process.features.typescript) return load();
+    // A variable keeps tsx out of the bundles.
+    const loader = "tsx/esm/api";
+    return import(loader).then((tsx) => tsx.register()).then(load);
   }
-  const needed = isBundled ? BUNDLED_FOR : 24;
   process.stderr.write(`${name} needs Node ${needed} or newer, and this is Node ${version}.\n`);
   process.exitCode = 2;
 }

@@ -4,9 +4,10 @@ import { expect, test } from "vitest";
 import { inRoot } from "./paths.ts";
 
 const { scripts } = JSON.parse(readFileSync(inRoot("package.json"), "utf8"));
+const launcher = "node scripts/start.mjs ";
 const ours = Object.entries<string>(scripts)
-  .filter(([, command]) => /^node \S+\.ts$/.test(command))
-  .map(([name, command]) => ({ name, file: inRoot(command.slice("node ".length)) }));
+  .filter(([, command]) => command.startsWith(launcher))
+  .map(([name, command]) => ({ name, file: inRoot(command.slice(launcher.length)) }));
 
 test.each([
   ["--unheard-of", "Unknown option '--unheard-of'"],

@@ -32,6 +32,7 @@ import { pageKinds } from "./pages/page-kinds.ts";
 import { renderSite } from "./pages/render.ts";
 import { overweight, weigh } from "./pages/weights.ts";
 import { provided } from "./programs/provided.ts";
+import { findOrInstallPostgres } from "./servers/install-postgres.ts";
 import { takeHomeDigests, takeHomeFiles } from "./take-home/files.ts";
 
 const usage = `npm run build [-- --out FOLDER] [-- --all] [-- --twice] [-- --evidence]
@@ -119,6 +120,7 @@ async function build(options: Options): Promise<number> {
       ? undefined
       : await readPrevious(options.previous, { tell: (said) => warn("Earlier deploys", said) });
   const { manifest } = await readManifest();
+  if (joined === undefined) await installRequirements(manifest.runs);
   const { started: onStarted, judged: onJudged } = followed(
     manifest.runs.map(({ id }) => id),
     say,
@@ -127,13 +129,13 @@ async function build(options: Options): Promise<number> {
     ? rerunAll({ provided, only: () => true, twice, elsewhere, reuse, onStarted, onJudged })
     : takenFrom(joined, onJudged));
   await reportToWorkflow(rerun.judged);
-  for (const judged of rerun.judged.filter(({ verdict }) => verdict !== "good")) {
-    say(`\n${explanation(judged)}`);
-  }
+  const failed = rerun.judged.filter(({ verdict }) => !["good", "unavailable"].includes(verdict));
+  for (const judged of failed) say(`\n${explanation(judged)}`);
   if (!canPublish(rerun.judged) || !rerun.sameText) {
-    if (!rerun.sameText && canPublish(rerun.judged)) {
-      say("\ndeploy-manifest.json is not in its one text: `npm run accept` writes it anew.");
+    if (failed.length === 0) {
+      say("\ndeploy-manifest.json is not in canonical form. Run `npm run accept` to rewrite it.");
     }
+    reportNotRerun(rerun);
     say(`\n${tally(rerun.judged)}: nothing was rendered.`);
     return 1;
   }
@@ -165,6 +167,7 @@ async function build(options: Options): Promise<number> {
   const problems = checkSite(folder, base, rerun.after.runs);
   for (const { file, sentence } of problems) complain(`${out}/${file} ${sentence}`);
   annotate(problems);
+  reportNotRerun(rerun);
   say(`\n${tally(rerun.judged)}`);
   if (problems.length + violations > 0) {
     complain(`build: the site is not whole: ${problems.length + violations} found in its pages.`);
@@ -172,6 +175,18 @@ async function build(options: Options): Promise<number> {
   }
   say(`${files} files, ${Math.round(bytes / 1024)} kB in ${out}/. See it with: npm run preview`);
   return 0;
+}
+
+async function installRequirements(runs: readonly Judged["row"][]): Promise<void> {
+  if (runs.some(({ requires }) => requires.includes("postgres"))) await findOrInstallPostgres();
+}
+
+/** Lists the runs that this machine could not execute, with each reason once. */
+function reportNotRerun({ judged, unavailable }: Rerun): void {
+  const ids = judged.filter(({ verdict }) => verdict === "unavailable").map(({ row }) => row.id);
+  for (const [reason, group] of Map.groupBy(ids, (id) => unavailable.get(id)?.reason)) {
+    say(`\nNot rerun; the pages show the accepted results:\n  ${group.join("\n  ")}\n${reason}`);
+  }
 }
 
 /** Joins the shards of other machines, compares their results again and writes `artifacts/`. */

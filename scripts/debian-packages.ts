@@ -1,7 +1,13 @@
-import { type SpawnOptions, spawn } from "node:child_process";
+import { type SpawnOptions, spawn, spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, readdirSync, rmSync } from "node:fs";
 import path from "node:path";
 import { complain } from "receipts/terminal.ts";
+
+/** Returns whether this process may run apt-get: as root, or through a `sudo` that needs no password. */
+export function canInstallPackages(): boolean {
+  const [command = "", ...args] = asRoot(["apt-get", "--version"]);
+  return spawnSync(command, args, { stdio: "ignore" }).status === 0;
+}
 
 /**
  * Installs groups of packages of Debian or Ubuntu with apt, as root or through a `sudo` that asks nothing. A
@@ -47,13 +53,17 @@ function updateLists(): Promise<boolean> {
 }
 
 async function runAsRoot(...args: readonly string[]): Promise<boolean> {
-  const words = process.getuid?.() === 0 ? args : ["sudo", "--non-interactive", ...args];
+  const words = asRoot(args);
   const good = await succeeds(words, {
     stdio: ["ignore", "ignore", "inherit"],
     env: { ...process.env, DEBIAN_FRONTEND: "noninteractive" },
   });
   if (!good) complain(`${words.join(" ")} failed`);
   return good;
+}
+
+function asRoot(args: readonly string[]): readonly string[] {
+  return process.getuid?.() === 0 ? args : ["sudo", "--non-interactive", ...args];
 }
 
 function succeeds(

@@ -1,11 +1,15 @@
 import { spawn } from "node:child_process";
 import { readFile, rm } from "node:fs/promises";
 import { availableParallelism } from "node:os";
+import path from "node:path";
+import { notFoundMessage } from "@receipts/postgres/installations.ts";
 import { endAfterUs } from "receipts/runs/left-behind.ts";
 import { complain, say } from "receipts/terminal.ts";
+import { installActionlint } from "./actionlint.ts";
 import { thisMachine } from "./allowed-skips.ts";
 import { findBrowser, firefox, requireChromium } from "./browser.ts";
 import { inRoot } from "./paths.ts";
+import { findOrInstallPostgres } from "./servers/install-postgres.ts";
 import { installTestPrograms } from "./test-programs.ts";
 import { forbidsSkips, type Report, reportSchema, tally } from "./test-report.ts";
 
@@ -44,9 +48,17 @@ process.exitCode = await testEverything(process.argv.slice(2));
 async function testEverything(args: readonly string[]): Promise<number> {
   const isWhole = args.length === 0;
   const stop = new AbortController();
-  // The build needs none of the programs that the tests install.
+  const postgres = await findOrInstallPostgres();
+  if (postgres === undefined) {
+    complain(`test: ${notFoundMessage()}`);
+    return 2;
+  }
+  // Tests also start programs outside the checkout, where its cache is not searched.
+  process.env["PATH"] += `${path.delimiter}${path.dirname(postgres.postgres)}`;
+  // The build needs none of the other programs that the tests install.
   const building = run(["scripts/build.ts", "--elsewhere", "--out", out]);
   await installTestPrograms();
+  await installActionlint();
   const early = isWhole ? [testPrograms(stop.signal)] : [];
   const built = await building;
   if (built.status !== 0) {

@@ -44,7 +44,6 @@ const askings: readonly (readonly [string, RegExp, string, readonly string[]])[]
       "ledger/commands/hold-file.ts",
       "ledger/commands/older-lock.ts",
       "ledger/commands/this-person.ts",
-      "solver/race/server/installation.ts",
       "solver/race/server/start-server.ts",
     ],
   ],

@@ -38,7 +38,7 @@ test.each(programs)("%s says which Node it needs, as sources and as a bundle", (
       status: 2,
       stdout: "",
       stderr: expect.stringMatching(
-        new RegExp(`^${program} needs Node \\d\\d or newer, and this is Node ${version}\\.\n$`),
+        new RegExp(`^${program} needs Node [\\d.]+ or newer, and this is Node ${version}\\.\n$`),
       ),
     });
   }

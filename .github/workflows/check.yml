@@ -22,4 +22,8 @@ jobs:
           node-version-file: .node-version
           package-manager-cache: false
       - run: npm ci --cache "$RUNNER_TEMP/npm"
-      - run: npm test
+      # The runner image has PostgreSQL and conda.
+      - run: |
+          conda=$(command -v micromamba || command -v conda)
+          "$conda" create --yes --quiet --prefix "$RUNNER_TEMP/tools" --override-channels --channel conda-forge actionlint=1.7.12
+      - run: PATH="$RUNNER_TEMP/tools/bin:$PATH" npm test

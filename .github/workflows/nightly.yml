@@ -56,7 +56,6 @@ jobs:
         env:
           RECEIPTS_DEPLOY: "1"
 
-  # The project runs on a Node of its own; who has a newer one runs it on that.
   newest-node:
     runs-on: ubuntu-24.04
     timeout-minutes: 60
@@ -71,9 +70,55 @@ jobs:
           node-version: current
           package-manager-cache: false
       - run: npm ci --cache "$RUNNER_TEMP/npm"
-      - run: node scripts/rerun.ts
+      - run: npm run rerun
         env:
           RECEIPTS_DEPLOY: "1"
+
+  # The oldest Node that Astro supports. It runs the scripts through tsx.
+  oldest-node:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    permissions:
+      contents: read
+    steps:
+      - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@48b55a011bda9f5d6aeb4c2d9c7362e8dae4041e # v6.4.0
+        with:
+          node-version: 22.12.0
+          package-manager-cache: false
+      - run: npm ci --cache "$RUNNER_TEMP/npm"
+      - run: npm run build
+        env:
+          RECEIPTS_DEPLOY: "1"
+
+  # Every run and test on the oldest and the newest PostgreSQL. The runner's own is the second version that some
+  # tests compare with.
+  postgres:
+    strategy:
+      fail-fast: false
+      matrix:
+        package: ["postgresql=15", "postgresql"]
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    permissions:
+      contents: read
+    steps:
+      - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
+        with:
+          persist-credentials: false
+      - uses: actions/setup-node@48b55a011bda9f5d6aeb4c2d9c7362e8dae4041e # v6.4.0
+        with:
+          node-version-file: .node-version
+          package-manager-cache: false
+      - run: npm ci --cache "$RUNNER_TEMP/npm"
+      - run: |
+          conda=$(command -v micromamba || command -v conda)
+          "$conda" create --yes --quiet --prefix "$RUNNER_TEMP/tools" --override-channels --channel conda-forge "$PACKAGE"
+        env:
+          PACKAGE: ${{ matrix.package }}
+      - run: PATH="$RUNNER_TEMP/tools/bin:$PATH" npm test
 
   simulation:
     runs-on: ubuntu-24.04
@@ -111,12 +156,13 @@ jobs:
 
   # Runs nothing of the repository: it may write issues.
   report:
-    needs: [live, ledger, newest-node, simulation, mutation]
+    needs: [live, ledger, newest-node, oldest-node, postgres, simulation, mutation]
     # A job that ran out of time is cancelled and has not failed; a run that somebody cancelled is no news.
     if: >-
       !cancelled() &&
       (needs.live.result != 'success' || needs.ledger.result != 'success' ||
       needs.newest-node.result != 'success' || needs.simulation.result != 'success' ||
+      needs.oldest-node.result != 'success' || needs.postgres.result != 'success' ||
       needs.mutation.result != 'success')
     runs-on: ubuntu-24.04
     timeout-minutes: 5
@@ -125,7 +171,7 @@ jobs:
     steps:
       - run: |
           title="The nightly check is not good"
-          body="Audit of the live site: $AUDITED. Ledger scenarios: $VERIFIED. Newest Node: $NEWEST. Simulation: $SIMULATED. Mutation: $MUTATED. $LOG"
+          body="Audit of the live site: $AUDITED. Ledger scenarios: $VERIFIED. Newest Node: $NEWEST. Oldest Node: $OLDEST. PostgreSQL versions: $POSTGRES. Simulation: $SIMULATED. Mutation: $MUTATED. $LOG"
           open=$(gh issue list --state open --search "in:title \"$title\"" --json number --jq '.[0].number // empty')
           if [ -n "$open" ]; then gh issue comment "$open" --body "$body"
           else gh issue create --title "$title" --body "$body"; fi
@@ -135,6 +181,8 @@ jobs:
           AUDITED: ${{ needs.live.result }}
           VERIFIED: ${{ needs.ledger.result }}
           NEWEST: ${{ needs.newest-node.result }}
+          OLDEST: ${{ needs.oldest-node.result }}
+          POSTGRES: ${{ needs.postgres.result }}
           SIMULATED: ${{ needs.simulation.result }}
           MUTATED: ${{ needs.mutation.result }}
           LOG: ${{ github.server_url }}/${{ github.repository }}/actions/runs/${{ github.run_id }}

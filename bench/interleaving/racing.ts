@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
+import { findInstallations } from "@receipts/postgres/installations.ts";
 import { parseRaceFile } from "../../solver/race/file/parse-file.ts";
 import { raceFile } from "../../solver/race/race-transactions.ts";
-import { findInstallations } from "../../solver/race/server/installation.ts";
 import { startServer } from "../../solver/race/server/start-server.ts";
 import { type Found, Missing, type Part, paired } from "../harness/part.ts";
 import { inTurnsByClock } from "../harness/timing.ts";

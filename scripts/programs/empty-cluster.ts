@@ -8,7 +8,9 @@ import { inRoot } from "../paths.ts";
 export function emptyClusterTar(): Promise<Buffer> {
   return keptOr(async () => {
     const program = inRoot("scripts", "programs", "print-empty-cluster.ts");
-    const options = { env: { TZ: "UTC" }, encoding: "buffer", maxBuffer: 2 ** 26 } as const;
+    // NODE_OPTIONS carries the TypeScript loader, where Node needs one.
+    const env = { TZ: "UTC", NODE_OPTIONS: process.env["NODE_OPTIONS"] };
+    const options = { env, encoding: "buffer", maxBuffer: 2 ** 26 } as const;
     return (await promisify(execFile)(process.execPath, [program], options)).stdout;
   });
 }

@@ -1,7 +1,7 @@
 import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
-import type { Installation } from "./postgres.ts";
+import type { Installation } from "@receipts/postgres/installations.ts";
 import { installations } from "./postgres.ts";
 
 /** What comes with a PostgreSQL of the system beside its server, and not with every other. */

@@ -10,7 +10,7 @@ import {
   statSync,
 } from "node:fs";
 import { join } from "node:path";
-import type { Installation } from "./postgres.ts";
+import type { Installation } from "@receipts/postgres/installations.ts";
 
 /** Installing the packages anew clears it. */
 const kept = join(import.meta.dirname, "../../node_modules/.cache/postgres-clusters");

@@ -1,11 +1,6 @@
+import { type Installation, notFoundMessage } from "@receipts/postgres/installations.ts";
 import { type Requirements, Unavailable } from "receipts/runs/requirements.ts";
-import {
-  type Cluster,
-  type Installation,
-  installations,
-  makeCluster,
-  startServer,
-} from "./postgres.ts";
+import { type Cluster, installations, makeCluster, startServer } from "./postgres.ts";
 
 /**
  * Opens requirements: servers start from copies of one empty cluster, which is made when asked for. With
@@ -18,9 +13,7 @@ export function openRequirements(
   let made: { readonly installation: Installation; readonly cluster?: Cluster } | undefined;
   const cluster = async () => {
     const [installation] = await find();
-    if (installation === undefined) {
-      throw new Unavailable("this machine has no PostgreSQL, neither from npm nor of its own");
-    }
+    if (installation === undefined) throw new Unavailable(notFoundMessage());
     // Nothing is awaited from here on, so that two runs do not both make one.
     made ??= fromKept ? { installation } : { installation, cluster: makeCluster(installation) };
     return made;

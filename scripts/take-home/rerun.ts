@@ -26,10 +26,7 @@ const [name, ...args] = run.command;
 
 process.exitCode = await rerun().catch((problem: unknown) => {
   if (!(problem instanceof Unavailable)) throw problem;
-  complain(
-    "This run needs PostgreSQL 15 or newer, and there is none in /usr/lib/postgresql. On Debian and " +
-      "Ubuntu `apt-get install postgresql` brings it.",
-  );
+  complain(problem.message);
   return 2;
 });
 

@@ -1,11 +1,11 @@
 import { readFileSync } from "node:fs";
 import { encodeRace, type Race, type RaceLevel } from "@receipts/formats/race.ts";
 import { isBroken } from "@receipts/formats/race-walk.ts";
+import { findInstallations } from "@receipts/postgres/installations.ts";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { parseRaceFile } from "./file/parse-file.ts";
 import { RaceProblem } from "./problem.ts";
 import { type FileOptions, raceFile } from "./race-transactions.ts";
-import { findInstallations } from "./server/installation.ts";
 import { type Server, startServer } from "./server/start-server.ts";
 
 /** Real transactions on a real server, which one start serves for all. */

@@ -1,9 +1,10 @@
+import type { Installation } from "@receipts/postgres/installations.ts";
 import { openPglite } from "../../ledger/store/pglite.ts";
 import { openPostgres } from "../../ledger/store/postgres.ts";
 import { retrying } from "../../ledger/store/retry.ts";
 import type { Fault } from "../../ledger/testing/fault.ts";
 import { disconnecting, stopping } from "../../ledger/testing/fault.ts";
-import { type Installation, startServer } from "../../scripts/servers/postgres.ts";
+import { startServer } from "../../scripts/servers/postgres.ts";
 import { cutConnection } from "./cut-connection.ts";
 import { fullDisk } from "./full-disk.ts";
 import { killedClient } from "./killed-client.ts";

@@ -3,11 +3,12 @@ import type { Socket } from "node:net";
 import { connect, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import type { Installation } from "@receipts/postgres/installations.ts";
 import { removeAfterUs } from "receipts/runs/left-behind.ts";
 import type { RandomBits } from "../../ledger/journal/uuidv7.ts";
 import { openPostgres } from "../../ledger/store/postgres.ts";
 import { retrying } from "../../ledger/store/retry.ts";
-import { type Installation, startServer } from "../../scripts/servers/postgres.ts";
+import { startServer } from "../../scripts/servers/postgres.ts";
 import type { Stage } from "./stage.ts";
 
 const SOCKET = ".s.PGSQL.5432";

@@ -1,9 +1,10 @@
 import { spawn } from "node:child_process";
+import type { Installation } from "@receipts/postgres/installations.ts";
 import { openPostgres } from "../../ledger/store/postgres.ts";
 import { retrying } from "../../ledger/store/retry.ts";
 import { textOf } from "../../ledger/store/row.ts";
 import type { Experience } from "../../ledger/testing/people.ts";
-import { type Installation, startServer } from "../../scripts/servers/postgres.ts";
+import { startServer } from "../../scripts/servers/postgres.ts";
 import type { Stage } from "./stage.ts";
 
 /** After so many the next client lives: each that dies gets a little further. */

@@ -1,7 +1,8 @@
+import type { Installation } from "@receipts/postgres/installations.ts";
 import { openPostgres } from "../../ledger/store/postgres.ts";
 import { retrying } from "../../ledger/store/retry.ts";
 import { struckBetween } from "../../ledger/testing/fault.ts";
-import { type Installation, startServer } from "../../scripts/servers/postgres.ts";
+import { startServer } from "../../scripts/servers/postgres.ts";
 import type { Stage } from "./stage.ts";
 
 /** How often a server is killed for one group at most: each time it has to recover. */

@@ -1,8 +1,8 @@
+import type { Installation } from "@receipts/postgres/installations.ts";
 import { ledgersOn } from "../../ledger/testing/fresh-ledger.ts";
 import type { Wrong } from "../../ledger/testing/judge.ts";
 import type { SimulationResult } from "../../ledger/testing/simulate.ts";
 import { simulate } from "../../ledger/testing/simulate.ts";
-import type { Installation } from "../../scripts/servers/postgres.ts";
 import type { FaultName } from "./all.ts";
 import { FAULTS } from "./all.ts";
 

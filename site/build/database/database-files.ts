@@ -99,7 +99,8 @@ function engineFile(name: string): Promise<Buffer> {
 async function printedBy(program: readonly string[], given: Buffer = Buffer.of()): Promise<Buffer> {
   const running = promisify(execFile)(process.execPath, program, {
     encoding: "buffer",
-    env: { TZ: "UTC" },
+    // NODE_OPTIONS carries the TypeScript loader, where Node needs one.
+    env: { TZ: "UTC", NODE_OPTIONS: process.env["NODE_OPTIONS"] },
     maxBuffer: 64 * 1024 * 1024,
   });
   running.child.stdin?.end(given);

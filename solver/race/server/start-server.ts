@@ -2,8 +2,12 @@ import { type ChildProcess, spawn, spawnSync } from "node:child_process";
 import { chmodSync, chownSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import {
+  findInstallation,
+  type Installation,
+  notFoundMessage,
+} from "@receipts/postgres/installations.ts";
 import { RaceProblem } from "../problem.ts";
-import { findInstallations, howToInstall, type Installation } from "./installation.ts";
 
 /** A private, temporary PostgreSQL. */
 export type Server = {
@@ -44,12 +48,12 @@ cd / && rm -rf "$folder"`;
  * `nobody`. Throws a `RaceProblem` when PostgreSQL is missing or cannot start.
  */
 export async function startServer(
-  installation: Installation | undefined = findInstallations()[0],
+  installation: Installation | undefined = findInstallation(),
 ): Promise<Server> {
   if (process.platform === "win32") {
     throw new RaceProblem("A race needs Linux or macOS: on Windows, run it in WSL.");
   }
-  if (installation === undefined) throw new RaceProblem(howToInstall());
+  if (installation === undefined) throw new RaceProblem(notFoundMessage());
   const user = unprivileged();
   const folder = mkdtempSync(join(tmpdir(), "yichus-race-"));
   try {

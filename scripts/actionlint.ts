@@ -1,0 +1,36 @@
+import { spawnSync } from "node:child_process";
+import path from "node:path";
+import { programNamed } from "receipts/runs/starting/program.ts";
+import { say } from "receipts/terminal.ts";
+import { hasMicromamba, installCondaPackage } from "./conda-packages.ts";
+import { inRoot } from "./paths.ts";
+
+/** The workflows install the same version. */
+export const actionlintPackage = "actionlint=1.7.12";
+
+const prefix = inRoot("node_modules", ".cache", "actionlint");
+
+/** Returns the path of `actionlint`, from `PATH` or the project's cache. */
+export function findActionlint(): string | undefined {
+  const searchPath = [process.env["PATH"] ?? "", path.join(prefix, "bin")].join(path.delimiter);
+  const program = programNamed("actionlint", searchPath);
+  return program?.kind === "executable" ? program.file : undefined;
+}
+
+/** Installs `actionlint` from conda-forge if it is missing and `micromamba` is available. */
+export async function installActionlint(): Promise<void> {
+  if (findActionlint() === undefined && hasMicromamba()) {
+    say(`Installing ${actionlintPackage} from conda-forge into node_modules/.cache.`);
+    await installCondaPackage(actionlintPackage, prefix);
+  }
+  if (findActionlint() === undefined) say("actionlint was not found: workflows are not linted.");
+}
+
+/** Lints workflow files. The optional shellcheck and pyflakes passes are off, so that all machines agree. */
+export function lintWorkflows(files: readonly string[]): { status: number | null; output: string } {
+  const args = ["-shellcheck=", "-pyflakes=", "-no-color", ...files];
+  const { status, stdout, stderr } = spawnSync(findActionlint() ?? "actionlint", args, {
+    encoding: "utf8",
+  });
+  return { status, output: `${stdout}${stderr}` };
+}

@@ -1,0 +1,51 @@
+import { statSync } from "node:fs";
+import path from "node:path";
+import {
+  binDirVariable,
+  cachedPrefix,
+  findInstallation,
+  type Installation,
+} from "@receipts/postgres/installations.ts";
+import { say } from "receipts/terminal.ts";
+import { hasMicromamba, installCondaPackage } from "../conda-packages.ts";
+import { canInstallPackages, endService, installPackages } from "../debian-packages.ts";
+import { inRoot } from "../paths.ts";
+
+const condaPackage = "postgresql=18.6";
+
+/**
+ * Returns the preferred PostgreSQL installation. If there is none, installs one from conda-forge into the
+ * project's cache or, failing that, Debian's package. Returns undefined when neither works.
+ */
+export async function findOrInstallPostgres(): Promise<Installation | undefined> {
+  const installed = findInstallation();
+  if (installed !== undefined || process.env[binDirVariable]) return installed;
+  return (await fromCondaForge()) ?? (await fromDebian());
+}
+
+async function fromCondaForge(): Promise<Installation | undefined> {
+  if (!hasMicromamba() || !serverCanRead(inRoot("node_modules"))) return undefined;
+  const prefix = path.join("node_modules", cachedPrefix);
+  say(`PostgreSQL was not found. Installing ${condaPackage} from conda-forge into ${prefix}.`);
+  await installCondaPackage(condaPackage, inRoot(prefix));
+  return findInstallation();
+}
+
+async function fromDebian(): Promise<Installation | undefined> {
+  if (!canInstallPackages()) return undefined;
+  say("PostgreSQL was not found. Installing the postgresql package with apt-get.");
+  // A service that was there before, such as that of an older version, is not ours to stop.
+  const hadClusters = statSync("/etc/postgresql", { throwIfNoEntry: false }) !== undefined;
+  await installPackages([["postgresql"]]);
+  const installation = findInstallation();
+  if (installation !== undefined && !hadClusters) await endService("postgresql");
+  return installation;
+}
+
+/** Under root the server runs as `nobody`, which cannot enter a private directory such as root's home. */
+function serverCanRead(directory: string): boolean {
+  if (process.getuid?.() !== 0) return true;
+  const othersMayEnter = (statSync(directory).mode & 0o001) !== 0;
+  const parent = path.dirname(directory);
+  return othersMayEnter && (parent === directory || serverCanRead(parent));
+}

@@ -1,0 +1,54 @@
+// @ts-check
+// Usage: node scripts/start.mjs SCRIPT [ARGUMENT...]
+// Runs a TypeScript script on a suitable Node, through tsx where that Node cannot strip types itself.
+
+import { spawn } from "node:child_process";
+import { realpathSync } from "node:fs";
+import path from "node:path";
+import { pathToFileURL } from "node:url";
+import { chooseNode, oldestForBuild, oldestForTests, usersNode } from "./node-runtime.mjs";
+
+const [, launcher = "", script = "", ...args] = process.argv;
+
+const usesTestRunner = ["test.ts", "mutation.ts"].includes(path.basename(script));
+const oldest = usesTestRunner ? oldestForTests : oldestForBuild;
+const node = chooseNode(oldest);
+
+if (node === undefined) {
+  const needed = oldest.replace(/(\.0)+$/, "");
+  process.stderr.write(
+    `${script} needs Node ${needed} or newer, and this is Node ${usersNode().version}.\n`,
+  );
+  process.exitCode = 2;
+} else if (realpathSync(node) !== realpathSync(process.execPath)) {
+  const PATH = [path.dirname(node), process.env["PATH"]].join(path.delimiter);
+  restart(node, [launcher, script, ...args], { PATH });
+} else if (!process.features.typescript) {
+  // NODE_OPTIONS also reaches the TypeScript programs that the script starts.
+  const options = [
+    `--import=${import.meta.resolve("tsx")}`,
+    "--disable-warning=ExperimentalWarning",
+  ];
+  const NODE_OPTIONS = [process.env["NODE_OPTIONS"] ?? "", ...options].join(" ");
+  restart(node, [script, ...args], { NODE_OPTIONS });
+} else {
+  process.argv.splice(1, 2, path.resolve(script));
+  await import(pathToFileURL(script).href);
+}
+
+/**
+ * Runs another Node in place of this process: signals are forwarded, and its exit code becomes ours.
+ * @param {string} file
+ * @param {readonly string[]} argv
+ * @param {Readonly<Record<string, string>>} env
+ */
+function restart(file, argv, env) {
+  const child = spawn(file, argv, { stdio: "inherit", env: { ...process.env, ...env } });
+  for (const signal of /** @type {const} */ (["SIGINT", "SIGTERM", "SIGHUP"])) {
+    process.on(signal, () => child.kill(signal));
+  }
+  child.on("exit", (code, signal) => {
+    process.exitCode = code ?? 1;
+    if (signal !== null) process.removeAllListeners(signal).kill(process.pid, signal);
+  });
+}
