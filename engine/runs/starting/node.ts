@@ -38,7 +38,8 @@ function permissionOptions(): readonly string[] {
 export function underPermissions(run: Run, program: NodeProgram, place: Place): Launch {
   const { folder, surroundings } = place;
   const preload = surroundings.isStrange ? [shuffledListings] : [];
-  const reads = [folder, ...program.reads, peakMemoryModule, ...preload];
+  // Node 22.12 aborts when a path is allowed twice.
+  const reads = [...new Set([folder, ...program.reads, peakMemoryModule, ...preload])];
   return {
     guard: "node",
     file: process.execPath,

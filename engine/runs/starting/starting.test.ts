@@ -8,6 +8,7 @@ import { Unavailable } from "../requirements.ts";
 import { checkTools, installedVersion, startsWith } from "../tools.ts";
 import { hasBubblewrap } from "./bubblewrap.ts";
 import { chosenLocale } from "./locales.ts";
+import { underPermissions } from "./node.ts";
 import { nothingProvided, programsOf } from "./provided.ts";
 
 // Programs that are not ours: a shell pipeline, Python over a table, and a script among a run's own files.
@@ -118,4 +119,15 @@ describe("a tool that a run declares", () => {
       false,
     ]);
   });
+});
+
+test("a path is allowed only once, since Node 22.12 aborts on a duplicate", () => {
+  const program = { kind: "node", reads: ["/programs", "/programs"] } as const;
+  const { args } = underPermissions(runOf(["node"]), program, {
+    folder,
+    scratch: folder,
+    directory: folder,
+    surroundings: strangeSurroundings,
+  });
+  expect(args.filter((each) => each === "--allow-fs-read=/programs")).toHaveLength(1);
 });
