@@ -86,8 +86,10 @@ function begin(selector: string): void {
       const isInside = active !== null && within(host).includes(active);
       if (!isInside) return false;
       stops.push(active);
-      // An editor draws its outline a moment after it has the focus.
-      if (!isSeen(active)) await new Promise((resolve) => setTimeout(resolve, 100));
+      // An editor draws its outline some time after it has the focus. After one failure, waiting is pointless.
+      for (let tries = 0; tries < 1000 && unseen.length === 0 && !isSeen(active); tries += 1) {
+        await new Promise((resolve) => setTimeout(resolve, 20));
+      }
       if (!isSeen(active)) unseen.push(active);
       return true;
     },

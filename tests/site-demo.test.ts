@@ -3,6 +3,7 @@ import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { objectionsInBothColours } from "../scripts/pages/axe.ts";
 import { encodeFragment } from "../site/islands/workbench/fragment.ts";
 import { openedSite } from "./opened-site.ts";
+import { requestsFor } from "./requests.ts";
 import { sharedTab } from "./shared-tab.ts";
 
 const site = openedSite();
@@ -74,7 +75,9 @@ describe("the things to try behave as told", () => {
     await control("count").fill("2");
     await button("editor").click();
     await shownLines().waitFor();
-    expect((await shownLines().textContent())?.match(/"id"/g)).toHaveLength(2);
+    await expect
+      .poll(async () => (await shownLines().textContent())?.match(/"id"/g)?.length)
+      .toBe(2);
   });
 
   test("a hotter account has less room left, more is deferred, and the holders are named", async () => {
@@ -135,9 +138,17 @@ describe("the things to try behave as told", () => {
 
   test("eight thousand operations can be stopped, and are summed up by account", async () => {
     await open();
+    // The page presses the button itself as soon as it appears: a slow test would come after the answer.
+    await bench().evaluate((host) => {
+      new MutationObserver((_, observer) => {
+        const cancel = host.querySelector<HTMLElement>('button[data-does="cancel"]');
+        if (cancel?.checkVisibility() !== true) return;
+        observer.disconnect();
+        cancel.focus();
+        cancel.click();
+      }).observe(host, { attributes: true, childList: true, subtree: true });
+    });
     await decide({ count: "8190" });
-    await button("cancel").waitFor();
-    await button("cancel").press("Enter");
     expect(await said("unknown")).toContain("Stopped before there was an answer");
     expect(await button("run").evaluate(isFocused)).toBe(true);
     await decide();
@@ -169,7 +180,9 @@ describe("the editor", () => {
     await flaw.waitFor();
     // While it is typed, something else is wrong.
     await expect.poll(() => flaw.textContent()).toContain("pur");
-    expect(await bench().locator(".cm-lintRange-error").first().textContent()).toBe("pur");
+    await expect
+      .poll(() => bench().locator(".cm-lintRange-error").first().textContent())
+      .toBe("pur");
     await flaw.press("Enter");
     expect(await shownLines().evaluate(hasFocusInShadow)).toBe(true);
     // What is selected there is what was wrong.
@@ -217,7 +230,7 @@ describe("the editor", () => {
     await shownLines().getByText("struct Payment").waitFor();
     for (const name of ["spec", "handlers"]) {
       await tab(name).click();
-      expect(await shownLines().textContent()).toContain("Payment");
+      await expect.poll(() => shownLines().textContent()).toContain("Payment");
       expect(await shownLines().textContent()).not.toMatch(/\bTransfer\b/);
     }
     await decide();
@@ -235,14 +248,17 @@ describe("the editor", () => {
       .locator(".cm-tooltip-autocomplete li", { hasText: "render_Json" })
       .first()
       .waitFor();
-    // A list that has just opened takes no key for a choice.
+    // CodeMirror ignores Enter for 75 ms after the list opens. A slow machine only lengthens this wait.
     await page.waitForTimeout(200);
     await page.keyboard.press("Enter");
     await shownLines().getByText("more   = render_Json").waitFor();
     await page.keyboard.press("Shift+Alt+F");
     await shownLines().getByText("more = render_Json").waitFor();
     await page.keyboard.press("Control+Home");
-    expect(await shownLines().textContent()).toContain("from Bosatsu/Json import render_Json");
+    // The editor draws lines that scroll into view in a later frame.
+    await expect
+      .poll(() => shownLines().textContent())
+      .toContain("from Bosatsu/Json import render_Json");
   });
 
   test("shows a fault of the batch at its place", async () => {
@@ -269,14 +285,12 @@ describe("the editor", () => {
 
 describe("the solver", () => {
   test("is started when the controls come into sight, and not before", async () => {
-    const loaded: string[] = [];
-    page.on("request", (request) => loaded.push(request.url()));
-    const isLoaded = () => loaded.some((url) => url.includes("/editor.worker"));
+    const loaded = requestsFor(page, /\/editor\.worker/);
     await open();
     await page.waitForLoadState("networkidle");
-    expect(isLoaded()).toBe(false);
+    expect(loaded).toEqual([]);
     await bench().scrollIntoViewIfNeeded();
-    await expect.poll(isLoaded).toBe(true);
+    await expect.poll(() => loaded).not.toEqual([]);
     await decide();
     expect(await said("good")).toContain("same bytes as published");
   });

@@ -4,6 +4,7 @@ import { expect, test } from "vitest";
 import { objectionsInBothColours } from "../scripts/pages/axe.ts";
 import { walk } from "./keyboard-walk.ts";
 import { openedSite } from "./opened-site.ts";
+import { requestsFor } from "./requests.ts";
 import { ownTab, sharedTab } from "./shared-tab.ts";
 
 const site = openedSite();
@@ -76,7 +77,7 @@ test("an address leads to a step, and back one; the handler's line is marked", a
   const page = await open("en", { fragment: "#schedule-interleaving-lost-update:4" });
   const figure = page.locator("#schedule-interleaving-lost-update");
   const { status, now } = scrubOf(figure);
-  expect(await status.textContent()).toContain("breaks “no withdrawal is lost”");
+  await expect.poll(() => status.textContent()).toContain("breaks “no withdrawal is lost”");
   expect(await page.locator(".line.now").textContent()).toContain("def withdraw(");
   await figure.getByText("Step back").press("Enter");
   expect(await now.getAttribute("data-step")).toBe("3");
@@ -169,7 +170,9 @@ test("the editor underlines what is wrong in handlers and scenario, and tells ty
   await bench.getByText("It compiles.").waitFor();
   await write("account.bosatsu", account.replace("seen.sub(amount)", "seen.sub(amuont)"));
   await bench.locator(".flaws button", { hasText: "amuont" }).waitFor();
-  expect(await bench.locator(".cm-lintRange-error").first().textContent()).toBe("amuont");
+  await expect
+    .poll(() => bench.locator(".cm-lintRange-error").first().textContent())
+    .toBe("amuont");
   await bench
     .locator(".cm-line span", { hasText: /^withdraw$/ })
     .last()
@@ -182,7 +185,9 @@ test("the editor underlines what is wrong in handlers and scenario, and tells ty
   const scenario = source("lost-update/apart.json").replace('"withdraw"', '"withdrow"');
   await write("apart.json", scenario);
   await bench.locator(".flaws button", { hasText: "apart.json" }).press("Enter");
-  expect(await bench.locator(".cm-lintRange-error").first().textContent()).toContain("withdrow");
+  await expect
+    .poll(() => bench.locator(".cm-lintRange-error").first().textContent())
+    .toContain("withdrow");
   expect(await editor.evaluate(hasFocusInShadow)).toBe(true);
   // Tab leaves it, as it leaves any text box.
   await editor.press("Tab");
@@ -210,8 +215,7 @@ test("the address carries demo, edits and step to another page", async () => {
   await lab.status.getByText("破れた性質：「出金は失われない」").waitFor();
   expect(await lab.bench.locator("select").inputValue()).toBe("interleaving/lost-update-mended");
   const { now } = scrubOf(lab.bench.locator("#schedule-here"));
-  await now.waitFor();
-  expect(await now.getAttribute("data-step")).toBe("3");
+  await expect.poll(() => now.getAttribute("data-step")).toBe("3");
   expect(new URL(other.url()).hash).toBe(hash);
 });
 
@@ -261,10 +265,7 @@ const onOneConnection = 5;
 
 test("a schedule is taken on PostgreSQL in this tab, beside model and server", async () => {
   const page = await open("en");
-  const loaded: string[] = [];
-  page.on("request", (request) => {
-    if (request.url().includes("/database/")) loaded.push(request.url());
-  });
+  const loaded = requestsFor(page, /\/database\//);
   expect(await page.locator("schedule-in-tab").count()).toBe(onOneConnection);
   const why = page.getByText("This needs two connections, and PostgreSQL in this tab has one");
   expect(await why.count()).toBe(3);

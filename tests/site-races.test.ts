@@ -4,6 +4,7 @@ import { objectionsInBothColours } from "../scripts/pages/axe.ts";
 import { builtBytes } from "./built-site.ts";
 import { walk } from "./keyboard-walk.ts";
 import { openedSite } from "./opened-site.ts";
+import { requestsFor } from "./requests.ts";
 import { ownTab, type Setting, sharedTab } from "./shared-tab.ts";
 
 const site = openedSite();
@@ -116,13 +117,13 @@ describe("the last ticket", () => {
   );
 
   test("loads its answers when it is first pointed at, and nothing before", async () => {
-    const page = await open("en/");
-    const asked: string[] = [];
-    page.on("request", (request) => asked.push(request.url()));
-    await page.waitForLoadState("networkidle");
-    expect(asked).toEqual([]);
+    const page = await freshTab();
+    const code = requestsFor(page, /\/play-race\./);
+    const answers = requestsFor(page, /\/race\.json$/);
+    await page.goto(site.address("en/"), { waitUntil: "networkidle" });
+    expect([...code, ...answers]).toEqual([]);
     await raceIn(page, "last-ticket").does("go 0").hover();
-    await expect.poll(() => asked.filter((it) => it.endsWith("race.json")).length).toBe(2);
+    await expect.poll(() => [code.length, answers.length]).toEqual([1, 2]);
   });
 
   test("says so when the answers do not come, and tries again at the next press", async () => {
@@ -139,19 +140,25 @@ describe("the last ticket", () => {
   test("goes through an order turn by turn, or at once where nothing should move", async () => {
     const counts = async (reducedMotion: "reduce" | "no-preference") => {
       const page = await open("en/", { reducedMotion });
-      const { does, boxes } = raceIn(page, "last-ticket");
+      const { race, does, boxes } = raceIn(page, "last-ticket");
       // With the answers here, what is seen is the order and not the loading.
       await does("go 0").press("Enter");
       await expect.poll(() => boxes.count()).toBe(1);
+      // The page records each step itself: a slow test would miss some.
+      const steps = await race.evaluateHandle((host) => {
+        const seen = new Set<number>();
+        const record = () => seen.add(host.querySelectorAll(".turn .box:not(.ghost)").length);
+        new MutationObserver(record).observe(host, { childList: true, subtree: true });
+        return seen;
+      });
       await does("clearest").press("Enter");
-      const first = await boxes.count();
       await expect.poll(() => boxes.count()).toBe(8);
       const moves = await boxes.last().evaluate((it) => getComputedStyle(it).animationName);
-      return { first, moves };
+      return { shown: await steps.evaluate((seen) => [...seen]), moves };
     };
-    expect(await counts("reduce")).toEqual({ first: 8, moves: "none" });
+    expect(await counts("reduce")).toEqual({ shown: [8], moves: "none" });
     const moving = await counts("no-preference");
-    expect(moving.first).toBeLessThan(8);
+    expect(moving.shown).toEqual([0, 1, 2, 3, 4, 5, 6, 7, 8]);
     expect(moving.moves).not.toBe("none");
   });
 });

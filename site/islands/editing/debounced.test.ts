@@ -1,20 +1,24 @@
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { debounced } from "./debounced.ts";
 
 test("what is asked for during a slow call is done once after it", async () => {
+  vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout"] });
+  onTestFinished(() => void vi.useRealTimers());
   const waiting: (() => void)[] = [];
+  const callsAfterPause = async () => {
+    await vi.runAllTimersAsync();
+    return waiting.length;
+  };
   const check = debounced(() => new Promise((resolve) => waiting.push(resolve)));
   check();
   check();
-  await expect.poll(() => waiting.length).toBe(1);
+  expect(await callsAfterPause()).toBe(1);
   check();
-  await new Promise((resolve) => setTimeout(resolve, 100));
+  expect(await callsAfterPause()).toBe(1);
   check();
-  await new Promise((resolve) => setTimeout(resolve, 100));
-  expect(waiting.length).toBe(1);
+  expect(await callsAfterPause()).toBe(1);
   waiting[0]?.();
-  await expect.poll(() => waiting.length).toBe(2);
+  expect(await callsAfterPause()).toBe(2);
   waiting[1]?.();
-  await new Promise((resolve) => setTimeout(resolve, 100));
-  expect(waiting.length).toBe(2);
+  expect(await callsAfterPause()).toBe(2);
 });
