@@ -1,8 +1,11 @@
+import { gunzipSync } from "node:zlib";
 import type { Manifest } from "@receipts/formats/manifest.ts";
 import { archiveFile, programFile, programsTakenHome } from "@receipts/formats/take-home.ts";
+import { unpackTar } from "modern-tar";
 import { sha256 } from "receipts/runs/differences.ts";
 import type { Rerun } from "receipts/runs/rerun-all.ts";
 import { programPackage } from "../pack/program-package.ts";
+import { digestOfFiles, type ProgramBuild } from "./program-build.ts";
 import { rerunProgram, runArchive } from "./run-archive.ts";
 
 /**
@@ -17,20 +20,20 @@ export async function takeHomeFiles({
   readonly after: Manifest;
 }): Promise<ReadonlyMap<string, Buffer>> {
   const files = new Map<string, Buffer>();
-  const versions = new Map<string, string>();
+  const builds = new Map<string, ProgramBuild>();
   for (const program of programsTakenHome) {
     const { version, bytes } = await programPackage(program);
-    versions.set(program, version);
+    builds.set(program, await buildOf(version, bytes));
     files.set(programFile(program, version), bytes);
   }
   const rerun = await rerunProgram();
   for (const run of after.runs) {
     const shown = executions.get(run.id) ?? unavailable.get(run.id);
-    const version = versions.get(run.command[0]);
+    const program = builds.get(run.command[0]);
     if (shown === undefined) throw new Error(`${run.id} was not run`);
     // What only this repository has is run again in a copy of it.
-    if (version === undefined) continue;
-    files.set(archiveFile(run), await runArchive(run, shown, { rerun, version }));
+    if (program === undefined) continue;
+    files.set(archiveFile(run), await runArchive(run, shown, { rerun, program }));
   }
   return files;
 }
@@ -40,4 +43,16 @@ export function takeHomeDigests(
   files: ReadonlyMap<string, Buffer>,
 ): Readonly<Record<string, string>> {
   return Object.fromEntries([...files].map(([name, bytes]) => [name, sha256(bytes)]));
+}
+
+/** Identifies the program in a package by its code. */
+async function buildOf(version: string, archive: Buffer): Promise<ProgramBuild> {
+  const code = new Map<string, Uint8Array | undefined>();
+  for (const { header, data } of await unpackTar(gunzipSync(archive))) {
+    const [, name] = /^package\/bin\/(.+\.[cm]?js)$/.exec(header.name) ?? [];
+    if (name !== undefined) code.set(name, data);
+  }
+  if (code.size === 0) throw new Error("the package has no JavaScript in bin/");
+  const files = [...code.keys()].sort();
+  return { version, files, sha256: digestOfFiles(files, (name) => code.get(name)) };
 }

@@ -15,6 +15,7 @@ import type { Run } from "@receipts/formats/manifest.ts";
 import { Unavailable } from "receipts/runs/requirements.ts";
 import { complain, say } from "receipts/terminal.ts";
 import { openRequirements } from "../servers/requirements.ts";
+import { digestOfFiles, type ProgramBuild } from "./program-build.ts";
 
 // The program of a run's archive: it executes the run over the inputs that lie beside it, in an empty
 // folder, and compares what came out with what was published. It is bundled into one file, without
@@ -39,6 +40,7 @@ async function rerun(): Promise<number> {
     return 2;
   }
   say(`${run.id}: ${run.command.join(" ")}`);
+  reportOtherBuild(program);
   const scratch = realpathSync(mkdtempSync(path.join(tmpdir(), "rerun-")));
   const directory = path.join(scratch, run.directory);
   cpSync(path.join(home, "inputs"), scratch, { recursive: true });
@@ -72,6 +74,17 @@ async function rerun(): Promise<number> {
   } finally {
     requirements.close();
   }
+}
+
+/** Prints a notice if the installed program is not the build that produced the published outputs. */
+function reportOtherBuild(program: string): void {
+  const built: ProgramBuild = JSON.parse(readFileSync(path.join(home, "program.json"), "utf8"));
+  const here = digestOfFiles(built.files, (file) => bytesAt(path.join(program, "..", file)));
+  if (here === built.sha256) return;
+  say(`The program differs: ${program} is not the ${name} build that produced this archive.`);
+  say(`  published  ${built.sha256}`);
+  say(`  here       ${here}`);
+  say("Its outputs may differ too. Download the archive and the program from the same deploy.");
 }
 
 /** Says of a file whether it is what was published, and where it first is not. */

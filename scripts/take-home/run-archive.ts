@@ -4,16 +4,18 @@ import { build } from "esbuild";
 import { filesOf, type Outputs } from "receipts/runs/accepted.ts";
 import { archiveOf } from "../pack/archive.ts";
 import { inRoot, root } from "../paths.ts";
+import type { ProgramBuild } from "./program-build.ts";
 
 /** A run that is published: what it was given and what it gave. */
 type Shown = Outputs & { readonly materials: ReadonlyMap<string, Buffer> };
 
-/** Packs a run for npm: inputs, results, its row of the manifest, and `rerun` from `rerunProgram()`. */
+/** Packs a run for npm: inputs, results, its manifest entry, its program's digest and `rerun` from `rerunProgram()`. */
 export function runArchive(
   run: Run,
   { materials, ...outputs }: Shown,
-  { rerun, version }: { readonly rerun: Uint8Array; readonly version: string },
+  { rerun, program }: { readonly rerun: Uint8Array; readonly program: ProgramBuild },
 ): Promise<Buffer> {
+  const { version } = program;
   const manifest = {
     name: `rerun-${run.id.replaceAll("/", "-")}`,
     version,
@@ -27,6 +29,7 @@ export function runArchive(
     new Map([
       ["package.json", json(manifest)],
       ["run.json", json(run)],
+      ["program.json", json(program)],
       ["rerun.mjs", rerun],
       ["README.md", Buffer.from(readme(run, version))],
       ...[...materials].map(([name, bytes]) => [`inputs/${name}`, bytes] as const),
@@ -73,5 +76,8 @@ lies in \`programs/\` on the same site, into one folder, and type there:
 
 ${server}It says of each file whether the bytes are the same, and ends with "same bytes" when all are. Where
 \`${program}\` is installed already, \`node rerun.mjs\` in this folder does the same.
+
+\`program.json\` has the digest of the \`${program}\` build that produced \`expected/\`. With any other build, the
+rerun reports that the program differs, and still compares the outputs.
 `;
 }
