@@ -1,15 +1,15 @@
-import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { base, builtFiles } from "./built-site.ts";
+import { fixtureLines } from "./fixture-files.ts";
+import { base, builtFiles } from "./support.ts";
 
-// The list is what a build of commit daabe73 published, without files that are named after their digest. Each
-// English page and card stands for its Japanese twin too. No line is ever taken out.
+// Each list has the files that a build of its commit published, except those named after their digest. An English
+// page or card implies the Japanese one. A page that moves leaves a redirect, which is a file too.
 
-test("every released page and file still has its address", () => {
-  const released = readFileSync("tests/released-addresses.txt", "utf8")
-    .trimEnd()
-    .split("\n")
-    .flatMap((name) => [name, name.replace(/^(cards\/)?en\//, "$1ja/")]);
+test.each(["daabe73", "ebc0129"])("every page and file of release %s keeps its URL", (commit) => {
+  const released = fixtureLines(`routes-${commit}.txt`).flatMap((name) => [
+    name,
+    name.replace(/^(cards\/)?en\//, "$1ja/"),
+  ]);
   const built = new Set(builtFiles());
   // Crawlers read robots.txt only at a host's root.
   const expected = base === "/" ? [] : ["robots.txt"];

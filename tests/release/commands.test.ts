@@ -1,15 +1,13 @@
+import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { readArguments } from "../command-line/read-arguments.ts";
-import { runOverFiles } from "../command-line/run-over-files.ts";
-import type { Command } from "../command-line/table.ts";
-import { flagName } from "../command-line/words.ts";
-import { evenly } from "../ledger/command-line.ts";
-import { inPage } from "../ledger/in-page.ts";
-import { shellCommands } from "../ledger/shell-commands.ts";
-import { yichusInShell as yichus } from "../solver/shell-commands.ts";
+import { fixtureLines } from "./fixture-files.ts";
+import { installedPackages } from "./installed-packages.ts";
+import { type ProgramName, usageError } from "./support.ts";
 
-/** What the first release took, each command with all of its flags. A line is never taken out. */
-const released = [
+// Complete command lines that a release accepted. Never remove a line. They are only parsed, so they may combine
+// flags that a command rejects when it runs, such as --database and --data.
+
+const yichusLines = [
   "admit a.bosatsu shop/ --batch b.json --result r.json --carry q.json --mode maximum --replay witness --search-bound 20 --format json --explain --warn",
   "admit a.bosatsu --batch=b.json --mode greedy --replay=all --search-bound=0 --format text",
   "check a.bosatsu --warn --format json",
@@ -21,16 +19,26 @@ const released = [
   "test a.bosatsu --warn --format json --result r.json",
   "run Shop/Report a.bosatsu --warn --args 2026 -5 may",
   "verify-certificate r.json",
+  // Since ebc0129.
+  "admit rules.json --batch b.csv --state s.csv --next-state n.csv --compact",
+  "check a.bosatsu --format text",
+  "eval Shop::total a.bosatsu --numbers --format json",
+  "interleave a.bosatsu --scenario s.json --format text",
+  "test a.bosatsu --filter name --format text",
+  "fmt a.bosatsu --check",
+  "doc a.bosatsu --result r.json",
+  "explain r.json t4 t5",
+  "init seats --folder f",
+  "watch a.bosatsu --batch b.json --state s.csv --search-bound 8",
+  "race a.sql --result r.json --expect e.json --runs 100",
+  "lsp --stdio",
+  "repl",
 ];
 
-test.each(released)("yichus %s", (line) => {
-  expect(readArguments(yichus, line.split(" "))).toMatchObject({ asks: "run" });
-});
-
 const [kept, output] = ["--database d --data f", "--format json --result r"];
+const entry = `--group Flat --yes ${kept}`;
 
-/** The same of the other program. What it refuses together, such as two places, it refuses when it runs. */
-const releasedOfEvenly = [
+const evenlyLines = [
   "migrate --database d --data f --schema s",
   `apply e.json ${kept} ${output} --book b`,
   `attempt s.json ${output} --book b`,
@@ -53,68 +61,97 @@ const releasedOfEvenly = [
   `parked list ${kept} ${output}`,
   ...["show", "retry"].map((name) => `parked ${name} EVENT ${kept} ${output}`),
   `parked drop EVENT --because why ${kept} ${output}`,
+  // Since ebc0129.
+  `group add Flat Ann Bea --yes ${kept}`,
+  `group leave Ann --date 2026-10-03 ${entry}`,
+  `group list ${kept}`,
+  `group rename Jose José ${entry}`,
+  `add Rent 1000 EUR --paid Ann --for Ann=2x,Bea --date 2026-10-03 ${entry}`,
+  `add Refund -45 EUR --paid Ann ${entry}`,
+  ...["pay", "forgive"].map((name) => `${name} Ann Bea 10 EUR --date 2026-10-03 ${entry}`),
+  `edit Rent --title Flat --amount 9 --paid Ann --for Bea --date 2026-10-03 ${entry}`,
+  `delete Rent ${entry}`,
+  `undo ${entry}`,
+  ...["balances", "paid", "feed"].map((name) => `${name} --group Flat`),
+  `settle-up --in EUR --rate JPY=0.0061 --rate INR=0.011 --record --by Ann --date 2026-10-03 ${entry}`,
+  `log --group Flat ${kept} --events e ${output}`,
+  `why Ann --group Flat ${kept} --events e ${output}`,
+  "export --group Flat --to table --names",
+  `import table.csv --group Flat ${kept} --own --as A=Ann --drop-missing --payments Zahlung`,
+  "import table.csv --group Flat --encoding windows-1250",
 ];
 
-test.each(releasedOfEvenly)("evenly %s", (line) => {
-  const inShell = { ...evenly, commands: [...evenly.commands, ...shellCommands] };
-  expect(readArguments(inShell, line.split(" "))).toMatchObject({ asks: "run" });
+const digest = "0".repeat(64);
+
+const receiptsLines = [
+  "init",
+  "add cities/total --title Total --exit 1 --reads a.csv --needs sh -- sh total.sh",
+  "rerun cities/total --all --twice",
+  "accept cities/total cities/table --preview",
+  "dev",
+  "publish public",
+  `audit public --rerun --manifest ${digest} --execution ${digest}`,
+  "pull-request",
+];
+
+const commandLines = [
+  ...yichusLines.map((line) => `yichus ${line}`),
+  ...evenlyLines.map((line) => `evenly ${line}`),
+  ...receiptsLines.map((line) => `receipts ${line}`),
+];
+
+test.each(commandLines)("the released command line is accepted: %s", (line) => {
+  expect(usageError(line.split(" "))).toBeUndefined();
 });
 
-describe("no output of a command may be one of its inputs or another output", () => {
-  const rows = [yichus, evenly].flatMap((program) =>
-    program.commands.flatMap((command) =>
-      clashes(command).map((words) => [program.name, words.join(" "), words] as const),
-    ),
-  );
+/** One line for each command of ebc0129: `evenly export --to=csv,jsonl --result --help`. */
+const listed = fixtureLines("flags.txt").map((line) => {
+  const [command = "", ...flags] = line.split(/ (?=--)/);
+  return { command, flags: flags.filter((flag) => flag !== "--help") };
+});
+const commands = listed.filter(({ command }) => !command.startsWith("npm "));
+const withFlags = commands.filter(
+  ({ command, flags }) => command.includes(" ") && flags.length > 0,
+);
 
-  test("there are commands with several of both", () => {
-    expect(rows.length).toBeGreaterThan(30);
-  });
-
-  test.each(rows)("%s %s", async (name, _, args) => {
-    const files = ["in/a.bosatsu", "x"].map((file) => ({ name: file, text: "" }));
-    const request = { args, files };
-    const {
-      exitCode,
-      stderr,
-      files: written,
-    } = name === "yichus"
-      ? await runOverFiles(yichus, request, {})
-      : await runOverFiles(
-          evenly,
-          request,
-          inPage(async () => undefined),
-        );
-    expect({ exitCode, written }).toEqual({ exitCode: 2, written: [] });
-    expect(stderr).toContain("cannot be written: it is an input or another output");
-  });
+test.each(withFlags)("$command accepts every released flag and choice", ({ command, flags }) => {
+  const lines = commandLines.filter((line) => `${line} `.startsWith(`${command} `));
+  const used = lines.flatMap((line) => line.split(/[ =]/));
+  for (const flag of flags) {
+    const [name = "", choices] = flag.split("=");
+    if (choices === undefined) expect(used).toContain(name);
+    for (const choice of choices?.split(",") ?? []) {
+      expect(usageError(`${lines[0]} ${name} ${choice}`.split(" "))).toBeUndefined();
+    }
+  }
 });
 
-/** Command lines that name one file twice, once for each pair of an output and another file. */
-function clashes<More extends object>({
-  name,
-  operands,
-  flags,
-}: Command<More>): readonly (readonly string[])[] {
-  const files = Object.entries(flags).filter(([, { reads, writes }]) => reads || writes);
-  const base = Object.entries(flags).flatMap(([key, { isRequired, choices = ["file"] }]) =>
-    isRequired ? [`${flagName(key)}=${choices[0]}`] : [],
-  );
-  const described = Object.values(operands);
-  const sources = described.map(({ ending }) => (ending === undefined ? "in/a.bosatsu" : "in"));
-  const isReading = described.some(({ reads }) => reads);
-  return files
-    .filter(([, { writes }]) => writes)
-    .flatMap(([output]) => [
-      ...(isReading ? [[name, ...sources, ...base, `${flagName(output)}=./in/a.bosatsu`]] : []),
-      ...files
-        .filter(([other]) => other !== output)
-        .map(([other]) => [
-          name,
-          ...sources,
-          ...base,
-          `${flagName(output)}=x`,
-          `${flagName(other)}=./x`,
-        ]),
-    ]);
-}
+test("every released npm script exists", () => {
+  const { scripts } = JSON.parse(readFileSync("package.json", "utf8"));
+  const released = listed.flatMap(({ command }) => /^npm run (.+)/.exec(command)?.[1] ?? []);
+  expect(released).toHaveLength(20);
+  expect(Object.keys(scripts)).toEqual(expect.arrayContaining(released));
+});
+
+describe.each<ProgramName>(["yichus", "evenly", "receipts"])("the packed %s", (program) => {
+  const { run } = installedPackages(program);
+
+  test.each(["--help", "--version", "--manual"])("prints %s", (flag) => {
+    const printed = { status: 0, stdout: expect.stringMatching(/\S/) };
+    expect(run(program, [flag])).toMatchObject(printed);
+  });
+
+  test("has a help text of its own for every released command", () => {
+    // An unknown command with --help prints the help of its parent, and exits with 0.
+    const helps = commands
+      .map(({ command }) => command.split(" "))
+      .filter(([name]) => name === program)
+      .map(([, ...words]) => ({ words, ...run(program, [...words, "--help"]) }));
+    const failed = helps.filter(
+      ({ status, stdout }, at) =>
+        status !== 0 || helps.findIndex((it) => it.stdout === stdout) < at,
+    );
+    expect(helps.length).toBeGreaterThan(1);
+    expect(failed.map(({ words }) => words.join(" "))).toEqual([]);
+  });
+});

@@ -1,0 +1,30 @@
+import { cpSync, mkdtempSync, readFileSync, realpathSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { onTestFinished } from "vitest";
+
+export function fixturePath(name: string): string {
+  return path.join(import.meta.dirname, "fixtures", name);
+}
+
+export function fixtureText(name: string): string {
+  return readFileSync(fixturePath(name), "utf8");
+}
+
+export function fixtureLines(name: string): readonly string[] {
+  return fixtureText(name).trimEnd().split("\n");
+}
+
+/** Creates an empty directory, which is removed when the running test ends. */
+export function scratchDirectory(): string {
+  const directory = realpathSync(mkdtempSync(path.join(tmpdir(), "release-")));
+  onTestFinished(() => rmSync(directory, { recursive: true, force: true }));
+  return directory;
+}
+
+/** Copies a fixture directory for the running test, which may change the copy. */
+export function copyOfFixture(name: string): string {
+  const directory = scratchDirectory();
+  cpSync(fixturePath(name), directory, { recursive: true });
+  return directory;
+}

@@ -1,0 +1,50 @@
+import { execFileSync, spawnSync } from "node:child_process";
+import { mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { afterAll, beforeAll } from "vitest";
+import { type PackageName, type ProgramName, packers } from "./support.ts";
+
+export type Ended = {
+  readonly status: number | null;
+  readonly stdout: string;
+  readonly stderr: string;
+};
+
+export type Installed = {
+  /** Returns the directory of an installed package. */
+  readonly directoryOf: (name: PackageName) => string;
+  /** Runs the command of an installed package. */
+  readonly run: (name: ProgramName, args: readonly string[], cwd?: string) => Ended;
+};
+
+/** Packs the current sources and unpacks them into an empty project, for the calling file or block. */
+export function installedPackages(...names: readonly PackageName[]): Installed {
+  let project = "";
+  const directoryOf = (name: PackageName) => path.join(project, "node_modules", name);
+  beforeAll(async () => {
+    project = realpathSync(mkdtempSync(path.join(tmpdir(), "release-installed-")));
+    for (const name of names) unpackPackage((await packers[name]()).bytes, directoryOf(name));
+  });
+  afterAll(() => rmSync(project, { recursive: true, force: true }));
+  return {
+    directoryOf,
+    run: (name, args, cwd = project) => {
+      const manifest = readFileSync(path.join(directoryOf(name), "package.json"), "utf8");
+      return runNode([path.join(directoryOf(name), JSON.parse(manifest).bin[name]), ...args], cwd);
+    },
+  };
+}
+
+export function unpackPackage(archive: Uint8Array, directory: string): void {
+  mkdirSync(directory, { recursive: true });
+  execFileSync("tar", ["-xzf", "-", "--strip-components=1", "-C", directory], { input: archive });
+}
+
+/** Runs Node as on a user's machine, where the programs do not behave as they do in CI. */
+export function runNode(args: readonly string[], cwd: string, more: NodeJS.ProcessEnv = {}): Ended {
+  const { CI: _ci, GITHUB_ACTIONS: _actions, ...env } = process.env;
+  const options = { cwd, env: { ...env, ...more }, encoding: "utf8" } as const;
+  const { status, stdout, stderr } = spawnSync(process.execPath, args, options);
+  return { status, stdout, stderr };
+}

@@ -1,0 +1,56 @@
+// biome-ignore-all lint/performance/noBarrelFile: these tests import the repository through this file only.
+import { existsSync } from "node:fs";
+import path from "node:path";
+import { readArguments } from "../../command-line/read-arguments.ts";
+import type { Program } from "../../command-line/table.ts";
+import { receipts } from "../../engine/command-line.ts";
+import { evenlyInShell } from "../../ledger/shell-commands.ts";
+import { astroPackage } from "../../scripts/pack/astro-package.ts";
+import { enginePackage } from "../../scripts/pack/engine-package.ts";
+import { programPackage } from "../../scripts/pack/program-package.ts";
+import { installations, startServer } from "../../scripts/servers/postgres.ts";
+import { yichusInShell } from "../../solver/shell-commands.ts";
+
+// The only file in this directory that imports from the rest of the repository. When code moves, change this file
+// and leave the tests as they are.
+
+export { base, builtBytes, builtFiles } from "../built-site.ts";
+export { openedSite } from "../opened-site.ts";
+export { sharedTab } from "../shared-tab.ts";
+
+/** For each package name, a function that packs the current sources as `npm run pack` does. */
+export const packers = {
+  yichus: () => programPackage("yichus"),
+  evenly: () => programPackage("evenly"),
+  receipts: enginePackage,
+  "@receipts/astro": astroPackage,
+};
+
+export type PackageName = keyof typeof packers;
+export type ProgramName = Exclude<PackageName, "@receipts/astro">;
+
+/** Parses a command line without running it. Returns undefined if the program would run it. */
+export function usageError([name, ...words]: readonly string[]): string | undefined {
+  const parse = <Needs extends object>(program: Program<Needs>) => {
+    const asked = readArguments(program, words);
+    return asked.asks === "run" ? undefined : JSON.stringify(asked);
+  };
+  if (name === "yichus") return parse(yichusInShell);
+  if (name === "evenly") return parse(evenlyInShell);
+  if (name === "receipts") return parse(receipts);
+  throw new Error(`unknown program ${name}`);
+}
+
+/** Starts an empty PostgreSQL server. Returns its superuser URL and a psql that can connect to it. */
+export async function startPostgres(): Promise<{
+  readonly url: string;
+  readonly psql: string;
+  readonly stop: () => Promise<void>;
+}> {
+  const [installation] = await installations();
+  if (installation === undefined) throw new Error("this machine has no PostgreSQL");
+  const server = await startServer(installation);
+  const beside = path.join(path.dirname(installation.initdb), "psql");
+  const psql = existsSync(beside) ? beside : "psql";
+  return { url: server.url("postgres", "postgres"), psql, stop: server.stop };
+}

@@ -1,0 +1,50 @@
+import { appendFileSync, readFileSync } from "node:fs";
+import path from "node:path";
+import { expect, test } from "vitest";
+import { fixturePath, scratchDirectory } from "./fixture-files.ts";
+import { runNode, unpackPackage } from "./installed-packages.ts";
+import { builtBytes } from "./support.ts";
+
+/** Unpacks an archive beside the yichus that the site publishes today, as npx does. */
+function install(archive: Uint8Array) {
+  const scratch = scratchDirectory();
+  const modules = path.join(scratch, "node_modules");
+  const [home, program] = [path.join(modules, "rerun"), path.join(modules, "yichus")];
+  unpackPackage(archive, home);
+  unpackPackage(builtBytes("programs/yichus-0.1.0.tgz"), program);
+  // A rerun that differs leaves its output in the temporary directory.
+  return { home, program, rerun: () => runNode(["rerun.mjs"], home, { TMPDIR: scratch }) };
+}
+
+test("an archive prints its program's digest only when another build runs it", () => {
+  const { home, program, rerun } = install(builtBytes("archives/admission/escrow.tgz"));
+  const { sha256 } = JSON.parse(readFileSync(path.join(home, "program.json"), "utf8"));
+  expect(sha256).toMatch(/^[0-9a-f]{64}$/);
+  expect(rerun()).toMatchObject({ status: 0, stdout: expect.not.stringContaining(sha256) });
+
+  const main = path.join(program, "bin", "yichus.mjs");
+  appendFileSync(main, "\n// A newer build with the same output.\n");
+  expect(rerun()).toMatchObject({ status: 0, stdout: expect.stringContaining(sha256) });
+
+  appendFileSync(main, 'console.log("A newer build with another output.");\n');
+  expect(rerun()).toMatchObject({ status: 1, stdout: expect.stringContaining(sha256) });
+});
+
+// An archive of ebc0129 has its own rerun script and no program.json, so it cannot detect another build. It reports
+// reworded output as a difference. The wording matched below is that script's, which never changes.
+test("an archive of release ebc0129 runs today's program and gets the same verdicts", () => {
+  const { home, rerun } = install(readFileSync(fixturePath("take-home-escrow.tgz")));
+  const { status, stdout, stderr } = rerun();
+  expect(stderr).toBe("");
+  expect(stdout).not.toMatch(/^differs +exit status/m);
+  if (status === 0) return expect(stdout).toMatch(/^same bytes {2}admission\.json$/m);
+
+  expect(status).toBe(1);
+  const [, output = ""] = /^What came out is in (.+); what was/m.exec(stdout) ?? [];
+  expect(verdictsIn(output)).toEqual(verdictsIn(path.join(home, "expected")));
+});
+
+function verdictsIn(directory: string): readonly string[] {
+  const { operations } = JSON.parse(readFileSync(path.join(directory, "admission.json"), "utf8"));
+  return operations.map(({ id, verdict }: Record<string, string>) => `${id} ${verdict}`);
+}
