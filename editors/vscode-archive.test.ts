@@ -1,8 +1,7 @@
-import { mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import path from "node:path";
-import { compileFunction } from "node:vm";
 import { unzipSync } from "fflate";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import self from "./vscode/package.json" with { type: "json" };
@@ -24,11 +23,10 @@ function write(name: string, content: string | Uint8Array): string {
 /** Loads the unpacked extension as VS Code does, with `api` as its `vscode` module. */
 function loadExtension(api: object): Extension {
   const main = path.join(root, "extension", self.main);
-  const load = (name: string): unknown => (name === "vscode" ? api : createRequire(main)(name));
-  const exports = {};
-  const run = compileFunction(readFileSync(main, "utf8"), ["exports", "require", "__dirname"]);
-  run(exports, load, path.dirname(main));
-  return exports as Extension;
+  const load = createRequire(main);
+  write("node_modules/vscode/index.js", "exports.provide = (api) => { module.exports = api; };");
+  load("vscode").provide(api);
+  return load(main);
 }
 
 beforeAll(async () => {
