@@ -9,7 +9,7 @@ import { createDocument, openFiles, type Project } from "./project.ts";
 // Keeps a project's closed files in step with the disk. Not every editor reports changes to them.
 
 /** The server reads at most this many files of a workspace, and warns if there are more. */
-export const projectFilesMax = 10_000;
+const projectFilesMax = 10_000;
 
 /** The number of directories searched for open files outside the workspace, such as one in `$HOME`. */
 export const fallbackDirectoriesMax = 1000;
