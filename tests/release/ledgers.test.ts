@@ -25,8 +25,7 @@ async function restoreDump(): Promise<readonly string[]> {
   onTestFinished(stop);
   // A psql from before August 2025 does not know \restrict.
   const dump = fixtureText("ledger/ledger.sql").replace(/^\\(un)?restrict .*$/gm, "");
-  const input = `create role ledger_app;\n${dump}`;
-  execFileSync(psql, ["--no-psqlrc", "--quiet", "--set=ON_ERROR_STOP=1", url], { input });
+  psql(`create role ledger_app;\n${dump}`);
   return ["--database", url];
 }
 

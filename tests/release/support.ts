@@ -1,6 +1,4 @@
 // biome-ignore-all lint/performance/noBarrelFile: these tests import the repository through this file only.
-import { existsSync } from "node:fs";
-import path from "node:path";
 import { readArguments } from "../../command-line/read-arguments.ts";
 import type { Program } from "../../command-line/table.ts";
 import { receipts } from "../../engine/command-line.ts";
@@ -8,7 +6,8 @@ import { evenlyInShell } from "../../ledger/shell-commands.ts";
 import { astroPackage } from "../../scripts/pack/astro-package.ts";
 import { enginePackage } from "../../scripts/pack/engine-package.ts";
 import { programPackage } from "../../scripts/pack/program-package.ts";
-import { installations, startServer } from "../../scripts/servers/postgres.ts";
+import { findClientPrograms } from "../../scripts/servers/client-programs.ts";
+import { startServer } from "../../scripts/servers/postgres.ts";
 import { yichusInShell } from "../../solver/shell-commands.ts";
 
 // The only file in this directory that imports from the rest of the repository. When code moves, change this file
@@ -41,16 +40,15 @@ export function usageError([name, ...words]: readonly string[]): string | undefi
   throw new Error(`unknown program ${name}`);
 }
 
-/** Starts an empty PostgreSQL server. Returns its superuser URL and a psql that can connect to it. */
+/** Starts an empty PostgreSQL server. Returns its superuser URL and a function that runs a psql script on it. */
 export async function startPostgres(): Promise<{
   readonly url: string;
-  readonly psql: string;
+  readonly psql: (script: string) => void;
   readonly stop: () => Promise<void>;
 }> {
-  const [installation] = await installations();
-  if (installation === undefined) throw new Error("this machine has no PostgreSQL");
-  const server = await startServer(installation);
-  const beside = path.join(path.dirname(installation.initdb), "psql");
-  const psql = existsSync(beside) ? beside : "psql";
-  return { url: server.url("postgres", "postgres"), psql, stop: server.stop };
+  const programs = await findClientPrograms();
+  if (programs === undefined) throw new Error("this machine has no PostgreSQL with psql");
+  const server = await startServer(programs.installation);
+  const url = server.url("postgres", "postgres");
+  return { url, psql: (script) => programs.psql(url, script), stop: server.stop };
 }
