@@ -53,7 +53,7 @@ test("a program that imports every export of receipts compiles without other pac
     const rerun = await refresh({ all: !mayReuse({}), tell: (line) => line.trim() });
     export const { files } = await publishInto("dist", rerun, { startedOn: new Date() });
     export const error: Error = new NotGood(rerun.judged[0]?.verdict);
-    // @ts-expect-error Only refresh() makes a Rerun.
+    // @ts-expect-error A Rerun has internal fields.
     await publishInto("dist", { judged: [] }, { startedOn: new Date() });`;
   writeFileSync(path.join(folder, "program.mts"), program);
   const compiler = path.resolve("node_modules/typescript-native/bin/tsc");
@@ -64,7 +64,7 @@ test("a program that imports every export of receipts compiles without other pac
   type Ours = typeof Engine;
   type Shipped = typeof Declared;
   expectTypeOf<keyof Shipped>().toEqualTypeOf<keyof Ours>();
-  expectTypeOf<Engine.Rerun>().toExtend<Pick<Declared.Rerun, keyof Declared.Rerun & string>>();
+  expectTypeOf<Engine.Rerun>().toExtend<Declared.Rerun>();
   expectTypeOf<Declared.Published>().toEqualTypeOf<Engine.Published>();
   expectTypeOf<Parameters<Shipped["refresh"]>>().toEqualTypeOf<Parameters<Ours["refresh"]>>();
   expectTypeOf<Parameters<Shipped["publishInto"]>[2]>().toEqualTypeOf<

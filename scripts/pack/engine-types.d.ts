@@ -1,11 +1,8 @@
 // The types of the `receipts` package. Generated declarations would expose the engine's internals and depend on zod,
 // so these are written out, and tests/engine-package.test.ts has the compiler compare them with engine/index.ts.
 
-declare const fromRefresh: unique symbol;
-
 /** The result of `refresh`. Pass it to `publishInto` unchanged. */
 export type Rerun = {
-  readonly [fromRefresh]: true;
   /** One entry for each run in the manifest. */
   readonly judged: readonly {
     readonly row: { readonly id: string };
@@ -15,6 +12,12 @@ export type Rerun = {
     /** True when a cached result was used. */
     readonly isReused?: boolean;
   }[];
+  // The other fields are internal.
+  readonly executions: unknown;
+  readonly unavailable: unknown;
+  readonly report: unknown;
+  readonly before: unknown;
+  readonly after: unknown;
 };
 
 /** The size of the published site. */
