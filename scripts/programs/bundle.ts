@@ -59,7 +59,9 @@ export const bundles = inRoot("build", "programs");
 export function programReads(): readonly string[] {
   const folders = [bundles, inRoot("node_modules", "@electric-sql")];
   // Packages may be links: they are looked up by one path and read by another.
-  return folders.flatMap((folder) => (existsSync(folder) ? [folder, realpathSync(folder)] : []));
+  const present = folders.filter(existsSync).flatMap((folder) => [folder, realpathSync(folder)]);
+  // Node 22.12 also needs permission for the location that it probes on the way up from the bundles.
+  return [...present, inRoot("build", "node_modules", "@electric-sql", "pglite")];
 }
 
 /** Embeds the interfaces of the Bosatsu library, so that no run has to compile it. */
