@@ -25,7 +25,7 @@ export const allowedSkips: readonly AllowedSkip[] = [
     file,
     title: /actionlint/,
     reason: "Debian does not package actionlint, and conda-forge needs micromamba.",
-    when: ({ hasProgram }: Machine) => !hasProgram("actionlint"),
+    when: ({ hasProgram }: Machine) => !hasProgram("actionlint") && !hasProgram("micromamba"),
   })),
   {
     file: "solver/race/race.test.ts",

@@ -27,7 +27,7 @@ const copyOfNode = path.join(scratch, "node");
 cpSync(process.execPath, copyOfNode);
 
 /** Returns a checkout that has only the launcher, and `probe` as its build and test scripts. */
-function checkout({ hasFallback }) {
+function checkout({ hasFallback }: { hasFallback: boolean }) {
   const folder = mkdtempSync(path.join(scratch, "checkout-"));
   for (const name of ["start.mjs", "node-runtime.mjs", "prepare.mjs"]) {
     cpSync(inRoot("scripts", name), path.join(folder, "scripts", name));
@@ -43,12 +43,12 @@ function checkout({ hasFallback }) {
     linkSync(copyOfNode, fallback);
     symlinkSync(fallback, link);
   }
-  const run = (node, args, env = {}) =>
+  const run = (node: string, args: string[], env = {}) =>
     spawnSync(node, args, { cwd: folder, encoding: "utf8", env });
   return { link, fallback, run };
 }
 
-const underNpm = (version) => ({
+const underNpm = (version: string) => ({
   npm_node_execpath: copyOfNode,
   npm_config_user_agent: `npm/11.0.0 node/v${version} linux x64`,
 });
@@ -60,7 +60,7 @@ test.for([
   ["build.ts", "26.0.0", "user's"],
   ["test.ts", "22.12.0", "fallback"],
   ["test.ts", "24.0.0", "user's"],
-])("%s under npm on Node %s runs on the %s Node", ([script, version, chosen]) => {
+] as const)("%s under npm on Node %s runs on the %s Node", ([script, version, chosen]) => {
   const { link, fallback, run } = checkout({ hasFallback: true });
   const { status, stdout } = run(link, ["scripts/start.mjs", script, "a b"], underNpm(version));
   expect(JSON.parse(stdout)).toEqual([chosen === "fallback" ? fallback : copyOfNode, "a b"]);
@@ -70,7 +70,7 @@ test.for([
 test.for([
   ["20.20.2", true],
   ["22.12.0", false],
-])("after an install on Node %s, the fallback is on PATH: %s", ([version, isLinked]) => {
+] as const)("after an install on Node %s, the fallback is on PATH: %s", ([version, isLinked]) => {
   const { link, run } = checkout({ hasFallback: true });
   expect(run(link, ["scripts/prepare.mjs"], underNpm(version)).status).toBe(0);
   expect(existsSync(link)).toBe(isLinked);
