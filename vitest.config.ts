@@ -81,6 +81,7 @@ export default defineConfig({
       "--no-memory-reducer",
       "--import=./tests/with-empty-cluster.ts",
     ],
+    setupFiles: ["tests/fixed-seed.ts"],
     isolate: false,
     testTimeout: patience,
     hookTimeout: patience,

@@ -4,7 +4,7 @@ import fc from "fast-check";
 const seeds = [1, 1986];
 
 /**
- * Checks a law with the fixed seeds and one fresh seed, which a failure prints with its smallest case.
+ * Checks a law with the fixed seeds and the run's seed (TEST_SEED), which a failure prints with its smallest case.
  * `reached` asserts which cases came up. It runs after the fixed seeds, so chance never fails it.
  */
 export function assertLaw<Values>(

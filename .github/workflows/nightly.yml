@@ -135,6 +135,7 @@ jobs:
           package-manager-cache: false
       - run: npm ci --cache "$RUNNER_TEMP/npm"
       - run: npm run fuzz -- --seed "$GITHUB_RUN_NUMBER"
+      - run: TEST_SEED="$GITHUB_RUN_NUMBER" node node_modules/vitest/vitest.mjs run law.test
       - run: npm run simulate -- --seeds 1000
       - run: npm run simulate -- --faults line,client,server,disk,clock,post --seeds 50
 
