@@ -1,10 +1,10 @@
 import { type ChildProcess, spawn, spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { createServer } from "node:net";
 import { join } from "node:path";
 import { addPeople, balances, migrate, open, orThrow } from "evenly";
 import pg from "pg";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { freePort } from "../scripts/free-port.ts";
 import type { Server } from "../scripts/servers/postgres.ts";
 import { installations, startServer } from "../scripts/servers/postgres.ts";
 import { evenly } from "./testing/evenly.ts";
@@ -136,16 +136,6 @@ test("a form adds an expense once, however often it is sent, and says what is wr
     form.kill();
   }
 });
-
-function freePort(): Promise<number> {
-  return new Promise((resolve) => {
-    const probe = createServer().listen(0, "127.0.0.1", () => {
-      const address = probe.address();
-      const port = typeof address === "object" && address !== null ? address.port : 0;
-      probe.close(() => resolve(port));
-    });
-  });
-}
 
 async function firstAnswer(address: string, form: ChildProcess): Promise<string> {
   while (form.exitCode === null) {

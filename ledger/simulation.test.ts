@@ -41,8 +41,8 @@ test.runIf(server !== undefined)(
     }
     expect(fault.struck?.()).toBeGreaterThan(SEEDS);
     const killed = `select sum(sessions_killed) > ${SEEDS} as many from pg_stat_database`;
-    const { rows } = await maker.query(killed);
-    expect(rows, "the server has ended connections").toEqual([{ many: true }]);
+    // The server updates its statistics asynchronously.
+    await expect.poll(async () => (await maker.query(killed)).rows).toEqual([{ many: true }]);
     await maker.end();
   },
 );

@@ -6,6 +6,7 @@ import { sha256 } from "receipts/runs/differences.ts";
 import type { Execution } from "receipts/runs/execute.ts";
 import { saveShard } from "receipts/runs/shards.ts";
 import { afterAll, describe, expect, test } from "vitest";
+import { freePort } from "../scripts/free-port.ts";
 import { placeBundle } from "../scripts/programs/kept-bundles.ts";
 import { acceptedExecution } from "./accepted-execution.ts";
 import { base, builtBytes, builtFiles } from "./built-site.ts";
@@ -21,7 +22,7 @@ const copy = copyOfRepository("an author 著者", {
   RECEIPTS_BASE: base,
   ...(RECEIPTS_REPOSITORY === undefined ? {} : { RECEIPTS_REPOSITORY }),
 });
-const port = 20_000 + (process.pid % 20_000);
+let port = 0;
 const told: string[] = [];
 let server: ChildProcess | undefined;
 afterAll(() => {
@@ -84,6 +85,7 @@ test("a demo and a post are begun by name, and nothing is written over", () => {
 
 test("while it is written, its page shows each result, and the last good one past a fault", async () => {
   cpSync(path.join(root, "artifacts"), inCopy("artifacts"), { recursive: true });
+  port = await freePort();
   server = spawn(process.execPath, ["scripts/dev.ts", "--port", String(port)], {
     cwd: copy.folder,
     env: passedOn(),
@@ -91,7 +93,7 @@ test("while it is written, its page shows each result, and the last good one pas
   server.stdout?.on("data", (part) => told.push(String(part)));
   server.stderr?.on("data", (part) => told.push(String(part)));
   await pageSaying(mark("unknown"), admitted(2));
-  expect(told.join("")).toContain("1 of");
+  await expect.poll(() => told.join("")).toContain("1 of");
 
   // Taking a result in, from another terminal, changes the manifest.
   expect(copy.run("accept.ts", "fruit-shelf/sample").status).toBe(0);
@@ -104,7 +106,7 @@ test("while it is written, its page shows each result, and the last good one pas
   const model = "content/demos/fruit-shelf/model.bosatsu";
   edit(model, "room = 12", "room = twelve");
   await pageSaying(mark("fail"), admitted(3));
-  expect(told.join("")).toMatch(/model\.bosatsu:\d+:\d+/);
+  await expect.poll(() => told.join("")).toMatch(/model\.bosatsu:\d+:\d+/);
 
   edit(model, "room = twelve", "room = 12");
   await pageSaying(mark("edited"), admitted(3));

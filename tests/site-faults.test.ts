@@ -80,8 +80,8 @@ const slips = [
 ] as const;
 
 /** Of what a component finds while a page is made, and of what is found while the text is read, one. */
-const kinds = slips.filter(([name]) =>
-  ["a pointer to nothing", "a number typed by hand"].includes(name),
+const kinds = ["a pointer to nothing", "a number typed by hand"].map(
+  (kind) => slips.find(([name]) => name === kind) ?? expect.fail(`No case is called "${kind}".`),
 );
 
 /** Writes a slip below the post's last line, and says where it has to be told. */
@@ -122,7 +122,7 @@ describe("while a post is written", () => {
       await status();
       return told.join("").includes(message);
     });
-    expect(told.join("")).toContain(place);
+    await expect.poll(() => told.join("")).toContain(place);
   });
 });
 

@@ -75,6 +75,7 @@ describe.each(feeds)("%s/%s", (language, name) => {
 
   test("has each post whole, as a page shows it, with addresses that lead somewhere", async () => {
     const { items } = await parsed(xml);
+    expect(items).not.toEqual([]);
     for (const { link, html } of items) {
       const slug = link.split("/").at(-2);
       const page = builtBytes(`${language}/blog/${slug}/index.html`).toString();

@@ -18,6 +18,8 @@ let files: ReadonlySet<string> = new Set();
 beforeAll(() => {
   expect(existsSync(dist), `${dist} is built first`).toBe(true);
   pages = lastingPages();
+  // The tests below loop over the pages of each language.
+  expect(pages.map(languageOf)).toEqual(expect.arrayContaining(["en", "ja"]));
   files = new Set(builtFiles());
 });
 

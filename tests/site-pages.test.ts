@@ -272,6 +272,8 @@ describe("a place in a file", () => {
     await target.waitFor({ state: "visible" });
     expect(await target.getAttribute("id")).toBe(`L${line}`);
 
+    // The line is visible before the page's scripts have run.
+    await page.waitForLoadState();
     await page.locator("copy-file button").press("Enter");
     await page.getByText("Copied.").waitFor();
     const copied = await page.evaluate(() => navigator.clipboard.readText());

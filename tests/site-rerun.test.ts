@@ -10,10 +10,10 @@ import { ownTab, sharedTab } from "./shared-tab.ts";
 const manifest = decodeManifest(readFileSync("deploy-manifest.json", "utf8"));
 /** One run of each command that is quick; for the ledger one, since each starts a database. */
 const tried = ["admit", "interleave", "verify-certificate", "rebuild-balances"];
-const repeatable = tried.flatMap(
+const repeatable = tried.map(
   (name) =>
     manifest.runs.find(({ browser, command }) => browser !== undefined && command[1] === name) ??
-    [],
+    expect.fail(`No run of ${name} can be repeated in a browser.`),
 );
 const runPage = "en/runs/admission/escrow/";
 const workerScript = "**/_astro/solver.worker-*.js";

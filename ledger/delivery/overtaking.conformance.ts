@@ -166,8 +166,7 @@ export function overtakingConformance(
       });
       expect(status.holders[0]?.state).toBe("idle in transaction");
       expect(BigInt(status.next) - BigInt(status.oldestRunning)).toBeGreaterThan(0n);
-      await new Promise((resolve) => setTimeout(resolve, 20));
-      expect((await readStatus(ledger)).oldestMs).toBeGreaterThanOrEqual(20);
+      await expect.poll(async () => (await readStatus(ledger)).oldestMs).toBeGreaterThanOrEqual(20);
       await writer.commit();
       expect(await relayed(ledger)).toEqual([v2.id]);
       await elsewhere.close();

@@ -1,7 +1,7 @@
 import { spawnSync } from "node:child_process";
-import { createServer } from "node:net";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { freePort } from "../../scripts/free-port.ts";
 import type { Server } from "../../scripts/servers/postgres.ts";
 import { installations, ownFolder, startServer } from "../../scripts/servers/postgres.ts";
 import { openPostgres } from "./postgres.ts";
@@ -102,17 +102,4 @@ async function usesTls(url: string): Promise<string> {
   } catch (error) {
     return error instanceof Error ? error.message : String(error);
   }
-}
-
-async function freePort(): Promise<number> {
-  const probe = createServer();
-  await new Promise<void>((resolve) => {
-    probe.listen(0, "127.0.0.1", resolve);
-  });
-  const at = probe.address();
-  await new Promise((resolve) => {
-    probe.close(resolve);
-  });
-  if (at === null || typeof at === "string") throw new Error("there is no port");
-  return at.port;
 }

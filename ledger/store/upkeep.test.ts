@@ -98,10 +98,13 @@ test("a limit of the server on statements is told as one", async ({ skip }) => {
   if (stage === undefined) return skip("no PostgreSQL here has its client programs beside it");
   const { psql, server } = stage;
   psql(server.url(), "create role hurried login in role ledger_app");
-  psql(server.url(), "alter role hurried set statement_timeout = '500ms'");
   const login = await openPostgres(server.url("hurried"));
   const error = await login
-    .transaction("snapshot", (session) => session.query("select pg_sleep(60)"))
+    .transaction("snapshot", async (session) => {
+      // Set only now: on a busy machine, the statements that open the ledger could exceed it too.
+      await session.query("set local statement_timeout = '50ms'");
+      return session.query("select pg_sleep(600)");
+    })
     .catch((thrown: unknown) => thrown);
   expect(serverWords(error)).toContain("statement timeout. The server ends statements that take");
   await login.close();

@@ -242,6 +242,7 @@ describe("corrections", () => {
   });
 
   test("a balance is the sum of what it is made of", async () => {
+    expect(people.members).not.toEqual([]);
     for (const member of people.members) {
       const reasons = orThrow(await why(ledger, { group, member }));
       const sums = reasons

@@ -1,6 +1,6 @@
-import { createServer } from "node:net";
 import path from "node:path";
 import { preview } from "astro";
+import { freePort } from "../free-port.ts";
 import { inRoot } from "../paths.ts";
 
 /** A built site, served on this machine until it is stopped. */
@@ -24,19 +24,4 @@ export async function startPreview(out: string): Promise<Preview> {
   });
   const base = (process.env["RECEIPTS_BASE"] ?? "/").replace(/\/*$/, "/");
   return { address: `http://localhost:${server.port}${base}`, stop: () => server.stop() };
-}
-
-function freePort(): Promise<number> {
-  const { promise, resolve, reject } = Promise.withResolvers<number>();
-  const server = createServer();
-  server.on("error", reject);
-  server.listen(0, "127.0.0.1", () => {
-    const address = server.address();
-    server.close(() =>
-      address !== null && typeof address === "object"
-        ? resolve(address.port)
-        : reject(new Error("no port")),
-    );
-  });
-  return promise;
 }

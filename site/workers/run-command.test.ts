@@ -30,6 +30,8 @@ describe("what a browser writes is what was accepted", () => {
   // tests/site-audit-page.test.ts repeats all of them in a browser, so the one slow run is left to it.
   const quick = ours.filter(({ id, browser }) => browser && id !== "language/conformance");
 
+  test("there are runs to compare", () => expect(quick).not.toEqual([]));
+
   test.each(quick)("$id", async (run) => {
     const finished = await runCommand(requestOf(run), () => undefined);
     expect(finished.exitCode).toBe(run.exitCode);

@@ -11,9 +11,10 @@ import {
   writeFileSync,
 } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { afterAll, expect, test } from "vitest";
+import { connect } from "./run/session.ts";
 
 /** The real program as a process, with a folder for temporary files of its own. */
 
@@ -45,16 +46,33 @@ test("a file that is no race: exit 2, its line, and no result", () => {
   expect(existsSync(join(folder, "none.json"))).toBe(false);
 });
 
-/** A signal, and its moment: so many milliseconds after this has appeared in the server's folder. */
+const hasCluster = (temporary: string) => globSync("*/data", { cwd: temporary }).length > 0;
+
+/** Returns whether a transaction of the race is in `pg_sleep`. Rejects while the server is starting. */
+async function isSleeping(temporary: string): Promise<boolean> {
+  const [socket] = globSync("*/.s.PGSQL.*", { cwd: temporary });
+  if (socket === undefined) return false;
+  const client = await connect({ host: dirname(join(temporary, socket)), database: "postgres" });
+  try {
+    const { rowCount } = await client.query(
+      "select from pg_stat_activity where wait_event = 'PgSleep'",
+    );
+    return rowCount === 1;
+  } finally {
+    await client.end();
+  }
+}
+
+/** A signal, and the condition at which it is sent. */
 const stops = [
-  ["SIGINT", "while the cluster is made", "data", 0],
-  ["SIGTERM", "while the race runs", ".s.PGSQL.*", 2000],
-  ["SIGKILL", "while the race runs", ".s.PGSQL.*", 2000],
+  ["SIGINT", "while the cluster is made", hasCluster],
+  ["SIGTERM", "while the race runs", isSleeping],
+  ["SIGKILL", "while the race runs", isSleeping],
 ] as const;
 
 test.concurrent.for(stops)(
   "%s %s leaves no server behind",
-  async ([signal, , sign, milliseconds], { expect }) => {
+  async ([signal, , isReady], { expect }) => {
     const temporary = mkdtempSync(join(tmpdir(), "race-"));
     // Under root the server runs as another user, who needs the rights that /tmp gives.
     chmodSync(temporary, 0o1777);
@@ -75,8 +93,7 @@ test.concurrent.for(stops)(
     });
     const ended = once(child, "exit");
     const isThere = () => readdirSync(temporary).length > 0;
-    await expect.poll(() => globSync(`*/${sign}`, { cwd: temporary })).not.toEqual([]);
-    await new Promise((resolve) => setTimeout(resolve, milliseconds));
+    await expect.poll(() => isReady(temporary)).toBe(true);
     expect(child.exitCode, "the race still runs").toBeNull();
     child.kill(signal);
     await ended;

@@ -39,6 +39,7 @@ test("what the page decides by itself is what the solver decides", async () => {
 });
 
 test("a refused transfer that is forced in breaks its limit, in the order that is told", () => {
+  expect.hasAssertions();
   for (const batch of [transfers, ...moved]) {
     const decided = decide(accounts, batch);
     for (const forced of decided.filter(({ breaks }) => breaks !== undefined)) {
