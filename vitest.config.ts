@@ -90,9 +90,9 @@ export default defineConfig({
     sequence: { sequencer: LongestFirst },
     // `scripts/test.ts` runs the first two beside the build, so they may not read what it writes.
     projects: [
-      inNode("programs", "{formats,ledger,solver}"),
+      inNode("programs", "{ledger,lib,solver}"),
       { extends: true, test: { name: "vite", include: throughVite } },
-      inNode("others", "{astro,bench,command-line,disk,editors,engine,lib,scripts,site,tests}"),
+      inNode("others", "{astro,bench,editors,engine,scripts,site,tests}"),
     ],
   },
 });

@@ -15,8 +15,8 @@ import {
 import os from "node:os";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { numberLengthMax } from "../formats/exact-json.ts";
-import { rowsMax } from "../formats/tables/split-rows.ts";
+import { numberLengthMax } from "../lib/formats/exact-json.ts";
+import { rowsMax } from "../lib/formats/tables/split-rows.ts";
 import { bundlePrograms } from "../scripts/programs/kept-bundles.ts";
 import { sourceLengthMax } from "../solver/bosatsu/parse/parse.ts";
 import { threadsMax } from "../solver/orders/interleavings.ts";

@@ -21,7 +21,7 @@ const askings: readonly (readonly [string, RegExp, string, readonly string[]])[]
     /\bMath\.random\b|\brandom(?:Bytes|Int|UUID)\(|\bgetRandomValues\(/,
     "crypto.getRandomValues(bytes)",
     // Names of unfinished cache files, and stamps of what a person appends, which no run of the manifest does.
-    ["disk/cache.ts", "ledger/journal/random-bits.ts"],
+    ["lib/disk/cache.ts", "ledger/journal/random-bits.ts"],
   ],
   [
     "the clock",
@@ -49,7 +49,7 @@ const askings: readonly (readonly [string, RegExp, string, readonly string[]])[]
   ],
 ];
 
-const programs = ["disk", "formats", "ledger", "solver"];
+const programs = ["lib/disk", "lib/formats", "ledger", "solver"];
 
 /** The modules of the programs, by their path; what only tests and servers of tests use is none. */
 function modules(): readonly string[] {

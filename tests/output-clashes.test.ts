@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
-import { runOverFiles } from "../command-line/run-over-files.ts";
-import type { Command } from "../command-line/table.ts";
-import { flagName } from "../command-line/words.ts";
 import { evenly } from "../ledger/command-line.ts";
 import { inPage } from "../ledger/in-page.ts";
+import { runOverFiles } from "../lib/command-line/run-over-files.ts";
+import type { Command } from "../lib/command-line/table.ts";
+import { flagName } from "../lib/command-line/words.ts";
 import { yichusInShell as yichus } from "../solver/shell-commands.ts";
 
 describe("no output of a command may be one of its inputs or another output", () => {

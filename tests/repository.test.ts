@@ -27,12 +27,12 @@ describe("the tree passes its own tools", () => {
 
 // Each row is planted in a folder that has nothing but our linter's configuration.
 const forbidden = [
-  ["formats/a.ts", "../solver/index.ts", "ground floor"],
-  ["formats/b.ts", "node:fs", "ground floor"],
-  ["disk/a.ts", "@receipts/formats/digest.ts", "knows nothing of ours"],
-  ["command-line/a.ts", "yichus", "knows no program"],
-  ["command-line/b.ts", "node:fs", "a page runs it too"],
-  ["command-line/run-in-shell.ts", "../ledger/main.ts", "knows no program"],
+  ["lib/formats/a.ts", "../solver/index.ts", "ground floor"],
+  ["lib/formats/b.ts", "node:fs", "ground floor"],
+  ["lib/disk/a.ts", "@receipts/formats/digest.ts", "knows nothing of ours"],
+  ["lib/command-line/a.ts", "yichus", "knows no program"],
+  ["lib/command-line/b.ts", "node:fs", "a page runs it too"],
+  ["lib/command-line/run-in-shell.ts", "../ledger/main.ts", "knows no program"],
   ["solver/admission/c.ts", "@receipts/disk/read.ts", "reads no disk"],
   ["solver/tasks/b.ts", "@receipts/disk/read.ts", "has no disk"],
   ["ledger/journal/b.ts", "@receipts/disk/read.ts", "nothing of the solver"],

@@ -33,7 +33,7 @@ function rowOfProgram(id: string, schema: string): Run {
     directory: "content",
     command: ["yichus", schema],
     exitCode: 0,
-    materials: [{ name: "formats/package.json" }, { name: "solver/package.json" }],
+    materials: [{ name: "lib/formats/package.json" }, { name: "solver/package.json" }],
     products: [{ name: "sub/out.json", mediaType: "application/json", schema }],
     byproducts: [{ name: "stdout" }, { name: "stderr" }],
     requires: [],

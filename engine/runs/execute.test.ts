@@ -22,10 +22,10 @@ afterAll(() => rm(folder, { recursive: true, force: true }));
 const run: Run = {
   id: "test/one",
   title: { en: "One", ja: "一" },
-  directory: "formats",
+  directory: "lib/formats",
   command: ["yichus", "test"],
   exitCode: 0,
-  materials: [{ name: "formats/package.json" }],
+  materials: [{ name: "lib/formats/package.json" }],
   products: [{ name: "out.json", mediaType: "application/json" }],
   byproducts: [{ name: "stdout" }, { name: "stderr" }],
   requires: [],
@@ -88,7 +88,9 @@ describe("a run is one process that can reach its materials and nothing else", (
 
     const material = {
       ...row,
-      materials: [{ name: "formats/package.json", digest: { sha256: "0".repeat(64) }, bytes: 1 }],
+      materials: [
+        { name: "lib/formats/package.json", digest: { sha256: "0".repeat(64) }, bytes: 1 },
+      ],
     };
     const changed = await verdictOf(`${writesOut} console.log("a")`, material);
     expect(changed.findings.map(({ part }) => part)).toEqual(["material"]);

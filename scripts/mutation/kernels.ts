@@ -155,10 +155,10 @@ export const kernels: readonly Kernel[] = [
   {
     name: "manifest",
     files: [
-      "formats/{deploy-diff,json-difference,json-pointer}.ts",
+      "lib/formats/{deploy-diff,json-difference,json-pointer}.ts",
       "engine/runs/{compare,differences}.ts",
     ],
-    tests: ["formats/{deploy-diff,json-difference}.test.ts", "engine/runs/compare.test.ts"],
+    tests: ["lib/formats/{deploy-diff,json-difference}.test.ts", "engine/runs/compare.test.ts"],
   },
 ];
 

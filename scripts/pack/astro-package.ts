@@ -84,7 +84,7 @@ export async function astroPackage(): Promise<NpmPackage> {
 const typesFrom = [
   "package-lock.json",
   "tsconfig.json",
-  "{astro,engine,formats,scripts/pack}/**/*.{ts,json}",
+  "{astro,engine,lib,scripts/pack}/**/*.{ts,json}",
 ];
 
 /** Astro's own types are too many to be written into one file: it imports them. */

@@ -39,7 +39,7 @@ const madeFrom = [
   "package-lock.json",
   "tsconfig.json",
   "LICENSE",
-  "{solver,ledger,formats,disk,command-line,lib,scripts/pack,scripts/programs}/**/*.{ts,mjs,json,md,sql}",
+  "{solver,ledger,lib,scripts/pack,scripts/programs}/**/*.{ts,mjs,json,md,sql}",
   "content/demos/{admission,ledger/kyoto}/**/*.*",
 ];
 

@@ -71,7 +71,7 @@ const libraryInterfaces: Plugin = {
     onLoad({ filter: /solver[\\/]bosatsu[\\/]library[\\/]interfaces\.ts$/ }, async () => {
       const args = [inRoot("solver", "print-interfaces.ts")];
       const inputs = () =>
-        sources("solver/print-interfaces.ts", "{solver/bosatsu,formats}/**/*.ts");
+        sources("solver/print-interfaces.ts", "{solver/bosatsu,lib/formats}/**/*.ts");
       const printed = await cachedFrom(inputs, async () => {
         const options = { encoding: "buffer", maxBuffer: 2 ** 26 } as const;
         return (await promisify(execFile)(process.execPath, args, options)).stdout;

@@ -15,7 +15,7 @@ type Bundle = {
   readonly files: ReadonlyMap<string, Uint8Array>;
 };
 
-const common = ["command-line", "disk", "formats", "lib", "scripts/programs"];
+const common = ["lib", "scripts/programs"];
 
 /** The folders of ours that each program is made from. The lock file stands for the packages. */
 const madeFrom: Readonly<Record<Program, readonly string[]>> = {

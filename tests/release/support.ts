@@ -1,8 +1,9 @@
 // biome-ignore-all lint/performance/noBarrelFile: these tests import the repository through this file only.
-import { readArguments } from "../../command-line/read-arguments.ts";
-import type { Program } from "../../command-line/table.ts";
+
 import { receipts } from "../../engine/command-line.ts";
 import { evenlyInShell } from "../../ledger/shell-commands.ts";
+import { readArguments } from "../../lib/command-line/read-arguments.ts";
+import type { Program } from "../../lib/command-line/table.ts";
 import { astroPackage } from "../../scripts/pack/astro-package.ts";
 import { enginePackage } from "../../scripts/pack/engine-package.ts";
 import { programPackage } from "../../scripts/pack/program-package.ts";

@@ -79,7 +79,7 @@ async function make(events: string, address: string): Promise<Made> {
     return { address: `${address}${name}`, bytes: small.length, inflated: bytes.length };
   };
   const cluster = await printedBy([emptyCluster]);
-  const sources = [events, standStill, ...globSync("{ledger,formats}/**/*.ts").sort()];
+  const sources = [events, standStill, ...globSync("{ledger,lib/formats}/**/*.ts").sort()];
   const [engine, bundle, image, ledger] = await Promise.all([
     engineFile("pglite.wasm").then((bytes) => packed("engine.wasm", bytes)),
     engineFile("pglite.data").then((bytes) => packed("engine.data", bytes)),

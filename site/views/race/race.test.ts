@@ -9,7 +9,7 @@ import { type Choices, turnsOf } from "./orders.ts";
 import { racePart, racePartNames } from "./race-parts.ts";
 import { clearestOrder, type Moment, momentOf, shownRace } from "./shown-race.ts";
 
-const folder = new URL("../../../formats/golden/races/", import.meta.url);
+const folder = new URL("../../../lib/formats/golden/races/", import.meta.url);
 const races = readdirSync(folder).map((file) => ({
   run: `race/${file.replace(".json", "")}`,
   race: decodeRace(readFileSync(new URL(file, folder), "utf8")),

@@ -6,7 +6,7 @@ import { documentSchemas } from "./documents.ts";
 import { decodeManifest } from "./manifest.ts";
 import { schemaPath, schemaTexts } from "./published-schema.ts";
 
-const root = path.resolve(import.meta.dirname, "..");
+const root = path.resolve(import.meta.dirname, "../..");
 const manifest = decodeManifest(readFileSync(path.join(root, "deploy-manifest.json"), "utf8"));
 const texts = schemaTexts(documentSchemas);
 
