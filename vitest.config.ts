@@ -92,7 +92,7 @@ export default defineConfig({
     projects: [
       inNode("programs", "{ledger,lib,solver}"),
       { extends: true, test: { name: "vite", include: throughVite } },
-      inNode("others", "{astro,bench,editors,engine,scripts,site,tests}"),
+      inNode("others", "{bench,engine,integrations,scripts,site,tests}"),
     ],
   },
 });

@@ -294,7 +294,7 @@ const lsp = command({
   notes: `
 An editor starts this and talks to it over standard input and output; there is nothing to type.
 It shows problems while one types, types and comments, definitions and uses, renames in all files,
-completes names with their imports, and formats. For VS Code there is an extension in editors/vscode;
+completes names with their imports, and formats. For VS Code there is an extension in integrations/vscode;
 in another editor name \`yichus lsp\` as the language server of *.bosatsu files.`,
   flags: {
     stdio: { about: "accepted because some editors pass it; has no effect" },

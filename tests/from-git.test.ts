@@ -19,7 +19,7 @@ afterAll(() => rmSync(scratch, { recursive: true, force: true }));
 
 /** What the programs are not bundled from. Its tools would take npm a minute more. */
 const unneeded = ["accepted", "bench", "content", "site", "tests"];
-const unneededWorkspaces = ["astro", "scripts/dependencies/machine"];
+const unneededWorkspaces = ["integrations/astro", "scripts/dependencies/machine"];
 
 function repository(): string {
   const folder = path.join(scratch, "repository");

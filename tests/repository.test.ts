@@ -64,7 +64,7 @@ const forbidden = [
   ["site/workers/b.ts", "evenly/audit/verify.ts", "four doors for a page"],
   ["site/workers/d.ts", "yichus/admission/admit.ts", "by its doors"],
   ["site/workers/c.ts", "../../solver/bosatsu/compile.ts", "by its doors"],
-  ["astro/a.ts", "../site/data/runs.ts", "for any site"],
+  ["integrations/astro/a.ts", "../site/data/runs.ts", "for any site"],
   ["scripts/b.ts", "yichus", "does not reach into them"],
 ] as const;
 

@@ -26,7 +26,7 @@ try {
 async function faultsInTypes(): Promise<readonly string[]> {
   // Writes the types of what `content/` holds.
   await sync({ root: inRoot(), logLevel: "error" });
-  const pages = globSync("{site,astro}/**/*.astro", { cwd: inRoot() }).sort();
+  const pages = globSync("{site,integrations/astro}/**/*.astro", { cwd: inRoot() }).sort();
   const converted = pages.map((page) => typedPage(page, readFileSync(inRoot(page), "utf8")));
   const files = new Map(
     converted.flatMap((each) => each.files.map((file, index) => [write(file, index), file])),
@@ -60,10 +60,10 @@ function configuration(): object {
       path.join(astro, "env.d.ts"),
       path.join(astro, "astro-jsx.d.ts"),
       inRoot("site", "**", "*"),
-      inRoot("astro", "**", "*"),
+      inRoot("integrations", "astro", "**", "*"),
       inRoot("astro.config.mjs"),
       "site/**/*",
-      "astro/**/*",
+      "integrations/astro/**/*",
     ],
     exclude: [],
   };

@@ -23,7 +23,7 @@ const besides: Plugin = {
  * modules behind them in JavaScript with all that they need.
  */
 export async function astroPackage(): Promise<NpmPackage> {
-  const folder = inRoot("astro");
+  const folder = inRoot("integrations", "astro");
   const pages = globSync("{components,layouts,pages,parts}/*.astro", { cwd: folder }).sort();
   const texts = new Map<string, string>();
   const modules = new Set(["index.ts"]);
@@ -63,7 +63,7 @@ export async function astroPackage(): Promise<NpmPackage> {
     files.set(path.relative(folder, file).split(path.sep).join("/"), contents);
   }
   return npmPackage({
-    workspace: "astro",
+    workspace: "integrations/astro",
     readme: "README.md",
     oldestNode: "22.13",
     modules: {
@@ -84,12 +84,12 @@ export async function astroPackage(): Promise<NpmPackage> {
 const typesFrom = [
   "package-lock.json",
   "tsconfig.json",
-  "{astro,engine,lib,scripts/pack}/**/*.{ts,json}",
+  "{integrations/astro,engine,lib,scripts/pack}/**/*.{ts,json}",
 ];
 
 /** Astro's own types are too many to be written into one file: it imports them. */
 async function types(): Promise<Buffer> {
-  const [options = ""] = await declarationsOf(["astro/integration/options.ts"]);
+  const [options = ""] = await declarationsOf(["integrations/astro/integration/options.ts"]);
   return Buffer.from(`import type { AstroIntegration } from "astro";
 
 ${options}

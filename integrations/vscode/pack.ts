@@ -1,10 +1,10 @@
 import { mkdir, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { say } from "receipts/terminal.ts";
-import { readArguments } from "../scripts/arguments.ts";
-import { inRoot } from "../scripts/paths.ts";
-import self from "./vscode/package.json" with { type: "json" };
-import { packExtension } from "./vscode-archive.ts";
+import { readArguments } from "../../scripts/arguments.ts";
+import { inRoot } from "../../scripts/paths.ts";
+import { packExtension } from "./archive.ts";
+import self from "./package.json" with { type: "json" };
 
 const usage = `npm run vscode
 

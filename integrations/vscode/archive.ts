@@ -2,11 +2,11 @@ import { readFile } from "node:fs/promises";
 import path from "node:path";
 import { build } from "esbuild";
 import { strToU8, zipSync } from "fflate";
-import { inRoot } from "../scripts/paths.ts";
-import { bosatsuTokens } from "../site/highlight/bosatsu-tokens.ts";
-import { textMateOf } from "../site/highlight/textmate.ts";
-import self from "./vscode/package.json" with { type: "json" };
-import { type Entry, vsixEntries } from "./vscode/vsix.ts";
+import { inRoot } from "../../scripts/paths.ts";
+import { bosatsuTokens } from "../../site/highlight/bosatsu-tokens.ts";
+import { textMateOf } from "../../site/highlight/textmate.ts";
+import self from "./package.json" with { type: "json" };
+import { type Entry, vsixEntries } from "./vsix.ts";
 
 /** Returns the `.vsix` archive of the extension, with the language server inside. */
 export async function packExtension(): Promise<Uint8Array> {

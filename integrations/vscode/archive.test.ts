@@ -4,9 +4,9 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { unzipSync } from "fflate";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import self from "./vscode/package.json" with { type: "json" };
-import { createVscode } from "./vscode/vscode-api.testing.ts";
-import { packExtension } from "./vscode-archive.ts";
+import { packExtension } from "./archive.ts";
+import self from "./package.json" with { type: "json" };
+import { createVscode } from "./vscode-api.testing.ts";
 
 type Extension = { activate(): Promise<void>; deactivate(): Promise<void> };
 
