@@ -9,7 +9,7 @@ const programs: readonly Program[] = ["yichus", "evenly", "race-ledger"];
 const sources = {
   yichus: "solver/yichus.mjs",
   evenly: "ledger/evenly.mjs",
-  "race-ledger": "races/race-ledger.mjs",
+  "race-ledger": "examples/ledger-races/race-ledger.mjs",
 };
 let bundles: ReadonlyMap<Program, string>;
 beforeAll(async () => {

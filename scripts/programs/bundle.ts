@@ -13,7 +13,7 @@ import { emptyClusterTar } from "./empty-cluster.ts";
 const entryPoints = {
   yichus: "solver/yichus.mjs",
   evenly: "ledger/evenly.mjs",
-  "race-ledger": "races/race-ledger.mjs",
+  "race-ledger": "examples/ledger-races/race-ledger.mjs",
 } as const;
 
 export type Program = keyof typeof entryPoints;

@@ -21,7 +21,7 @@ const common = ["lib", "scripts/programs"];
 const madeFrom: Readonly<Record<Program, readonly string[]>> = {
   yichus: [...common, "solver"],
   evenly: [...common, "ledger"],
-  "race-ledger": [...common, "solver", "ledger", "races"],
+  "race-ledger": [...common, "solver", "ledger", "examples/ledger-races"],
 };
 
 const endings = ["ts", "mjs", "json"];

@@ -1,17 +1,17 @@
 import type { Event } from "@receipts/formats/events.ts";
 import type pg from "pg";
-import { apply } from "../ledger/delivery/apply.ts";
-import { deliver } from "../ledger/delivery/deliver.ts";
-import { payloadText } from "../ledger/delivery/event.ts";
-import { relayBatch } from "../ledger/delivery/outbox.ts";
-import { record } from "../ledger/delivery/record.ts";
-import { migrationSources } from "../ledger/migrations/sources.ts";
-import { readBalances } from "../ledger/reads/balances.ts";
-import type { Database } from "../ledger/store/database.ts";
-import { migrate } from "../ledger/store/migrate.ts";
-import { onPool } from "../ledger/store/postgres.ts";
-import { expense, GROUP, id, story, testStamps } from "../ledger/testing/story.ts";
-import type { RaceOfCalls } from "../solver/race/library/types.ts";
+import { apply } from "../../ledger/delivery/apply.ts";
+import { deliver } from "../../ledger/delivery/deliver.ts";
+import { payloadText } from "../../ledger/delivery/event.ts";
+import { relayBatch } from "../../ledger/delivery/outbox.ts";
+import { record } from "../../ledger/delivery/record.ts";
+import { migrationSources } from "../../ledger/migrations/sources.ts";
+import { readBalances } from "../../ledger/reads/balances.ts";
+import type { Database } from "../../ledger/store/database.ts";
+import { migrate } from "../../ledger/store/migrate.ts";
+import { onPool } from "../../ledger/store/postgres.ts";
+import { expense, GROUP, id, story, testStamps } from "../../ledger/testing/story.ts";
+import type { RaceOfCalls } from "../../solver/race/library/types.ts";
 
 /** What the ledger claims of people who do things at the same time. */
 type Claim = {

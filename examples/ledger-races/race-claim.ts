@@ -1,10 +1,10 @@
 import { createHash } from "node:crypto";
 import type { World } from "@receipts/command-line/world.ts";
 import { encodeRace } from "@receipts/formats/race.ts";
-import { raceCalls } from "../solver/race/library/race-calls.ts";
-import { raceText } from "../solver/race/report/text.ts";
-import { holdsAt } from "../solver/race/result/outcomes.ts";
-import { useServer } from "../solver/race/server/use-server.ts";
+import { raceCalls } from "../../solver/race/library/race-calls.ts";
+import { raceText } from "../../solver/race/report/text.ts";
+import { holdsAt } from "../../solver/race/result/outcomes.ts";
+import { useServer } from "../../solver/race/server/use-server.ts";
 import { claims } from "./claims.ts";
 
 const width = 100;
