@@ -2,7 +2,11 @@ import { spawnSync } from "node:child_process";
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import os from "node:os";
 import path from "node:path";
-import { type Benchmark, decodeBenchmark, encodeBenchmark } from "@receipts/formats/benchmark.ts";
+import {
+  type Benchmark,
+  decodeBenchmark,
+  encodeBenchmark,
+} from "@receipts/formats/site/benchmark.ts";
 import { afterAll, describe, expect, test } from "vitest";
 
 const folder = mkdtempSync(path.join(os.tmpdir(), "receipts-bench-"));

@@ -7,7 +7,7 @@ import {
   benchmarkSubjects,
   decodeBenchmark,
   encodeBenchmark,
-} from "@receipts/formats/benchmark.ts";
+} from "@receipts/formats/site/benchmark.ts";
 import { commitOf, machine } from "receipts/runs/machine.ts";
 import { complain, say } from "receipts/terminal.ts";
 import { installations } from "../scripts/servers/postgres.ts";

@@ -1,7 +1,7 @@
 import { spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { encodeEvents } from "@receipts/formats/events.ts";
+import { encodeEvents } from "@receipts/formats/ledger/events.ts";
 import {
   balances,
   deliver,

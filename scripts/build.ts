@@ -1,8 +1,8 @@
 import { mkdir, rm, writeFile } from "node:fs/promises";
 import path from "node:path";
 import * as core from "@actions/core";
-import { encodeBuilders } from "@receipts/formats/builders.ts";
-import { encodeDeployDiff } from "@receipts/formats/deploy-diff.ts";
+import { encodeBuilders } from "@receipts/formats/engine/builders.ts";
+import { encodeDeployDiff } from "@receipts/formats/engine/deploy-diff.ts";
 import { writeAttestInputs } from "receipts/attest/write-inputs.ts";
 import { mayReuse } from "receipts/index.ts";
 import { artifactsFolder, inRoot } from "receipts/project.ts";

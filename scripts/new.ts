@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { mkdir, readdir, readFile, writeFile } from "node:fs/promises";
 import path from "node:path";
-import { encodeManifest, type Manifest } from "@receipts/formats/manifest.ts";
+import { encodeManifest, type Manifest } from "@receipts/formats/engine/manifest.ts";
 import { inRoot, manifestPath } from "receipts/project.ts";
 import { readManifest } from "receipts/runs/manifest-file.ts";
 import { complain, say } from "receipts/terminal.ts";

@@ -172,8 +172,8 @@ export async function admit({
 }: Batch): Promise<Admission | Refused> {
   const [engine, { encodeAdmission }, words] = await Promise.all([
     import("./admission/admit.ts"),
-    import("@receipts/formats/admission-text.ts"),
-    explain ? import("@receipts/formats/admission-sentences.ts") : undefined,
+    import("@receipts/formats/solver/admission-text.ts"),
+    explain ? import("@receipts/formats/solver/admission-sentences.ts") : undefined,
   ]);
   const given = { lints: "error", searchBound: searchBoundDefault, ...options } as const;
   const admitted = await engine.admit({

@@ -1,4 +1,4 @@
-import type { Run } from "@receipts/formats/manifest.ts";
+import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { acceptedOutputs } from "receipts/runs/accepted.ts";
 import { type Execution, readMaterials } from "receipts/runs/execute.ts";
 import { root } from "../scripts/paths.ts";

@@ -3,7 +3,7 @@ import { chmodSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync 
 import os from "node:os";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
-import { encodeManifest, type Run } from "@receipts/formats/manifest.ts";
+import { encodeManifest, type Run } from "@receipts/formats/engine/manifest.ts";
 import type { State } from "receipts/workflow/mock-github.ts";
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { parse } from "yaml";

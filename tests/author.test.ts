@@ -1,7 +1,7 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { decodeManifest } from "@receipts/formats/manifest.ts";
+import { decodeManifest } from "@receipts/formats/engine/manifest.ts";
 import { sha256 } from "receipts/runs/differences.ts";
 import type { Execution } from "receipts/runs/execute.ts";
 import { saveShard } from "receipts/runs/shards.ts";

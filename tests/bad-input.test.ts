@@ -15,7 +15,7 @@ import {
 import os from "node:os";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { numberLengthMax } from "../lib/formats/exact-json.ts";
+import { numberLengthMax } from "../lib/formats/json/exact-json.ts";
 import { rowsMax } from "../lib/formats/tables/split-rows.ts";
 import { bundlePrograms } from "../scripts/programs/kept-bundles.ts";
 import { sourceLengthMax } from "../solver/bosatsu/parse/parse.ts";

@@ -3,8 +3,8 @@ import {
   type Admission,
   type AdmissionOperation,
   decodeAdmission,
-} from "@receipts/formats/admission.ts";
-import { admissionText } from "@receipts/formats/admission-text.ts";
+} from "@receipts/formats/solver/admission.ts";
+import { admissionText } from "@receipts/formats/solver/admission-text.ts";
 import { expect, test } from "vitest";
 import { type AdmissionWords, admissionWords } from "../site/language/admission-words.ts";
 import { inJapanese } from "../site/language/model-names.ts";

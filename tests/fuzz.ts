@@ -1,5 +1,5 @@
 import { writeWhole } from "@receipts/disk/write.ts";
-import { encodeFuzz } from "@receipts/formats/hard-use.ts";
+import { encodeFuzz } from "@receipts/formats/site/hard-use.ts";
 import { readArguments } from "../scripts/arguments.ts";
 import { type Fuzzed, fuzz, type Subject } from "./fuzz/subject.ts";
 

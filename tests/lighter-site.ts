@@ -1,9 +1,13 @@
 import { copyFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import os from "node:os";
 import path from "node:path";
-import { sha256OfText } from "@receipts/formats/digest.ts";
-import { encodeExecution, executionSchema } from "@receipts/formats/execution.ts";
-import { decodeManifest, encodeManifest, type Manifest } from "@receipts/formats/manifest.ts";
+import { encodeExecution, executionSchema } from "@receipts/formats/engine/execution.ts";
+import {
+  decodeManifest,
+  encodeManifest,
+  type Manifest,
+} from "@receipts/formats/engine/manifest.ts";
+import { sha256OfText } from "@receipts/formats/text/digest.ts";
 import { builtBytes, builtFiles, dist } from "./built-site.ts";
 
 /** A site like the built one, in a folder of its own. */

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
-import { encodeRace } from "@receipts/formats/race.ts";
+import { encodeRace } from "@receipts/formats/solver/race.ts";
 import { complain, say } from "receipts/terminal.ts";
 import { readArguments } from "../scripts/arguments.ts";
 import { inRoot } from "../scripts/paths.ts";

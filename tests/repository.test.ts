@@ -27,9 +27,9 @@ describe("the tree passes its own tools", () => {
 
 // Each row is planted in a folder that has nothing but our linter's configuration.
 const forbidden = [
-  ["lib/formats/a.ts", "../solver/index.ts", "ground floor"],
+  ["lib/formats/a.ts", "../../solver/index.ts", "ground floor"],
   ["lib/formats/b.ts", "node:fs", "ground floor"],
-  ["lib/disk/a.ts", "@receipts/formats/digest.ts", "knows nothing of ours"],
+  ["lib/disk/a.ts", "@receipts/formats/text/digest.ts", "knows nothing of ours"],
   ["lib/command-line/a.ts", "yichus", "knows no program"],
   ["lib/command-line/b.ts", "node:fs", "a page runs it too"],
   ["lib/command-line/run-in-shell.ts", "../ledger/main.ts", "knows no program"],

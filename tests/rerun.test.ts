@@ -1,7 +1,7 @@
 import { execFileSync } from "node:child_process";
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { decodeManifest, encodeManifest } from "@receipts/formats/manifest.ts";
+import { decodeManifest, encodeManifest } from "@receipts/formats/engine/manifest.ts";
 import { afterAll, describe, expect, test } from "vitest";
 import { copyOfRepository, filesBelow, root } from "./copy-of-repository.ts";
 

@@ -1,5 +1,5 @@
 import { writeWhole } from "@receipts/disk/write.ts";
-import { encodeFaults } from "@receipts/formats/hard-use.ts";
+import { encodeFaults } from "@receipts/formats/site/hard-use.ts";
 import { readArguments } from "../scripts/arguments.ts";
 import { installations } from "../scripts/servers/postgres.ts";
 import { FAULTS } from "./faults/all.ts";

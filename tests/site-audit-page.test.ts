@@ -1,7 +1,11 @@
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import path from "node:path";
-import { decodeManifest, encodeManifest, type Manifest } from "@receipts/formats/manifest.ts";
+import {
+  decodeManifest,
+  encodeManifest,
+  type Manifest,
+} from "@receipts/formats/engine/manifest.ts";
 import type { Locator, Page } from "playwright-core";
 import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test } from "vitest";
 import { objections, readWithAxe } from "../scripts/pages/axe.ts";

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
-import { decodeBenchmark } from "@receipts/formats/benchmark.ts";
-import { amountIn, targetText } from "@receipts/formats/benchmark-texts.ts";
-import { decodeManifest } from "@receipts/formats/manifest.ts";
+import { decodeManifest } from "@receipts/formats/engine/manifest.ts";
+import { decodeBenchmark } from "@receipts/formats/site/benchmark.ts";
+import { amountIn, targetText } from "@receipts/formats/site/benchmark-texts.ts";
 import { describe, expect, test } from "vitest";
 import { base, builtBytes, builtPages, lastingPages } from "./built-site.ts";
 

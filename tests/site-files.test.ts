@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
 import path from "node:path";
-import { decodeManifest } from "@receipts/formats/manifest.ts";
+import { decodeManifest } from "@receipts/formats/engine/manifest.ts";
 import { beforeAll, describe, expect, test } from "vitest";
 import { checkSite } from "../scripts/pages/check-site.ts";
 import type { MadePage } from "../scripts/pages/made-pages.ts";

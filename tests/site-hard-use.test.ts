@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
-import { amountText } from "@receipts/formats/benchmark-texts.ts";
-import { decodeFaults, decodeFuzz, decodeMutation } from "@receipts/formats/hard-use.ts";
+import { amountText } from "@receipts/formats/site/benchmark-texts.ts";
+import { decodeFaults, decodeFuzz, decodeMutation } from "@receipts/formats/site/hard-use.ts";
 import { describe, expect, test } from "vitest";
 import { kernels } from "../scripts/mutation/kernels.ts";
 import { base, builtBytes, builtPages } from "./built-site.ts";

@@ -1,4 +1,4 @@
-import { decodeInterleaving } from "@receipts/formats/interleaving.ts";
+import { decodeInterleaving } from "@receipts/formats/solver/interleaving.ts";
 import type { Page } from "playwright-core";
 import { describe, expect, test } from "vitest";
 import { builtBytes } from "./built-site.ts";

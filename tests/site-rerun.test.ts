@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import { readFileSync } from "node:fs";
-import { decodeManifest } from "@receipts/formats/manifest.ts";
+import { decodeManifest } from "@receipts/formats/engine/manifest.ts";
 import type { Locator, Page, Route } from "playwright-core";
 import { beforeEach, describe, expect, test } from "vitest";
 import { builtBytes } from "./built-site.ts";

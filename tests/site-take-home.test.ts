@@ -12,7 +12,7 @@ import os from "node:os";
 import path from "node:path";
 import { text } from "node:stream/consumers";
 import { gunzipSync } from "node:zlib";
-import { archiveFile } from "@receipts/formats/take-home.ts";
+import { archiveFile } from "@receipts/formats/site/take-home.ts";
 import { unpackTar } from "modern-tar";
 import { parse, walkSync } from "ultrahtml";
 import { afterAll, beforeAll, expect, test } from "vitest";

@@ -1,4 +1,4 @@
-import { amountText } from "@receipts/formats/benchmark-texts.ts";
+import { amountText } from "@receipts/formats/site/benchmark-texts.ts";
 import type { FigurePlan, Found, Part } from "../harness/part.ts";
 import { batchOf, programWith } from "./ledger.ts";
 import { costOfWhole } from "./whole.ts";

@@ -1,4 +1,4 @@
-import { admissionText } from "@receipts/formats/admission-text.ts";
+import { admissionText } from "@receipts/formats/solver/admission-text.ts";
 import type { Question } from "../../solver/admission/decide/question.ts";
 import { judgeWith, type Loaded } from "../../solver/admission/judge.ts";
 import { asking } from "../../solver/admission/program/ask.ts";

@@ -3,7 +3,7 @@ import {
   type BenchmarkFigure,
   type BenchmarkSubject,
   isMet,
-} from "@receipts/formats/benchmark.ts";
+} from "@receipts/formats/site/benchmark.ts";
 import { type Absence, type Found, Missing, type Part, type Sample } from "./part.ts";
 import { exponentOf, median, rounded, spreadOf } from "./statistics.ts";
 

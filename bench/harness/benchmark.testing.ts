@@ -1,4 +1,4 @@
-import type { Benchmark, BenchmarkFigure } from "@receipts/formats/benchmark.ts";
+import type { Benchmark, BenchmarkFigure } from "@receipts/formats/site/benchmark.ts";
 
 const words = { en: "a figure", ja: "図" };
 

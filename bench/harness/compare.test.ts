@@ -1,4 +1,4 @@
-import type { BenchmarkFigure } from "@receipts/formats/benchmark.ts";
+import type { BenchmarkFigure } from "@receipts/formats/site/benchmark.ts";
 import { expect, test } from "vitest";
 import { benchmark, figure } from "./benchmark.testing.ts";
 import { compare, comparisonText } from "./compare.ts";

@@ -1,5 +1,9 @@
-import type { Benchmark, BenchmarkFigure, BenchmarkMeasured } from "@receipts/formats/benchmark.ts";
-import { amountText, ratioText } from "@receipts/formats/benchmark-texts.ts";
+import type {
+  Benchmark,
+  BenchmarkFigure,
+  BenchmarkMeasured,
+} from "@receipts/formats/site/benchmark.ts";
+import { amountText, ratioText } from "@receipts/formats/site/benchmark-texts.ts";
 
 /** A figure that two measurements have, by its ratios: they bear another machine, values do not. */
 type Change = {

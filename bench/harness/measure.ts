@@ -5,7 +5,7 @@ import {
   type BenchmarkCurve,
   type BenchmarkFigure,
   type BenchmarkSubject,
-} from "@receipts/formats/benchmark.ts";
+} from "@receipts/formats/site/benchmark.ts";
 import * as z from "zod";
 import { curvesOf, figuresOf, type PartOutcome } from "./assemble.ts";
 import type { Part } from "./part.ts";

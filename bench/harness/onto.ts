@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from "node:util";
-import { type Benchmark, benchmarkSubjects } from "@receipts/formats/benchmark.ts";
+import { type Benchmark, benchmarkSubjects } from "@receipts/formats/site/benchmark.ts";
 
 type Named = Pick<Benchmark["figures"][number], "id" | "subject">;
 

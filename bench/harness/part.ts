@@ -2,7 +2,7 @@ import type {
   BenchmarkAbsence,
   BenchmarkCurve,
   BenchmarkFigure,
-} from "@receipts/formats/benchmark.ts";
+} from "@receipts/formats/site/benchmark.ts";
 
 /** What a figure is, before it is measured. */
 export type FigurePlan = Omit<BenchmarkFigure, "subject" | "outcome">;

@@ -1,4 +1,4 @@
-import type { BenchmarkFigure } from "@receipts/formats/benchmark.ts";
+import type { BenchmarkFigure } from "@receipts/formats/site/benchmark.ts";
 import { complain } from "receipts/terminal.ts";
 import type { Watcher } from "./measure.ts";
 

@@ -1,4 +1,4 @@
-import type { BenchmarkSpread } from "@receipts/formats/benchmark.ts";
+import type { BenchmarkSpread } from "@receipts/formats/site/benchmark.ts";
 
 /**
  * Returns a quantile (0 to 1) by linear interpolation: definition 7 of Hyndman and Fan, "Sample Quantiles in

@@ -1,4 +1,4 @@
-import { benchmarkSubjects } from "@receipts/formats/benchmark.ts";
+import { benchmarkSubjects } from "@receipts/formats/site/benchmark.ts";
 import { outcomeOf } from "./assemble.ts";
 import { partsOf } from "./subjects.ts";
 

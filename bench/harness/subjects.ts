@@ -1,4 +1,4 @@
-import { type BenchmarkSubject, benchmarkSubjects } from "@receipts/formats/benchmark.ts";
+import { type BenchmarkSubject, benchmarkSubjects } from "@receipts/formats/site/benchmark.ts";
 import type { Part } from "./part.ts";
 
 /** Loads what is measured of each subject: a process that measures one needs none of the others. */

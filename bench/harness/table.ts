@@ -1,5 +1,5 @@
-import { type BenchmarkFigure, targetTally } from "@receipts/formats/benchmark.ts";
-import { amountIn, ratioText, targetText } from "@receipts/formats/benchmark-texts.ts";
+import { type BenchmarkFigure, targetTally } from "@receipts/formats/site/benchmark.ts";
+import { amountIn, ratioText, targetText } from "@receipts/formats/site/benchmark-texts.ts";
 
 /** Formats the figures as a table for a terminal. */
 export function figureTable(figures: readonly BenchmarkFigure[]): string {

@@ -1,7 +1,7 @@
 import { rebuildBalances } from "../../ledger/audit/rebuild.ts";
 import { verifyLedger, verifySums } from "../../ledger/audit/verify.ts";
 import type { Database } from "../../ledger/store/database.ts";
-import { findingCount } from "../../lib/formats/verification.ts";
+import { findingCount } from "../../lib/formats/ledger/verification.ts";
 import { type FigurePlan, type Found, type Part, paired } from "../harness/part.ts";
 import { clockTime } from "../harness/timing.ts";
 import { type BenchServer, onServer } from "./server.ts";

@@ -1,8 +1,8 @@
 import type { JournalDraft } from "../../ledger/journal/draft.ts";
 import { stampsFrom } from "../../ledger/journal/stamps.ts";
 import { seededBits, uuidv7Maker } from "../../ledger/journal/uuidv7.ts";
-import type { Group as EventGroup } from "../../lib/formats/events.ts";
-import { toMinor } from "../../lib/formats/minor.ts";
+import type { Group as EventGroup } from "../../lib/formats/ledger/events.ts";
+import { toMinor } from "../../lib/formats/ledger/minor.ts";
 
 const bits = seededBits("bench");
 

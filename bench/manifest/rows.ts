@@ -1,5 +1,5 @@
 import { spawnSync } from "node:child_process";
-import type { Run } from "@receipts/formats/manifest.ts";
+import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { judge } from "receipts/runs/compare.ts";
 import { execute } from "receipts/runs/execute.ts";
 import { readManifest } from "receipts/runs/manifest-file.ts";

@@ -1,6 +1,6 @@
 import { isUtf8 } from "node:buffer";
-import { jsonDifferences } from "@receipts/formats/json-difference.ts";
-import type { Run, Verdict } from "@receipts/formats/manifest.ts";
+import type { Run, Verdict } from "@receipts/formats/engine/manifest.ts";
+import { jsonDifferences } from "@receipts/formats/json/json-difference.ts";
 import { acceptedPath, filesOf, readAccepted } from "../runs/accepted.ts";
 import type { Judged } from "../runs/compare.ts";
 import { parsedJson, sha256 } from "../runs/differences.ts";

@@ -1,4 +1,4 @@
-import { titleOf } from "@receipts/formats/manifest.ts";
+import { titleOf } from "@receipts/formats/engine/manifest.ts";
 import type { FileChange, Place, RunChange } from "./changes.ts";
 import { headings, headlines, placesOfKind, tallyOf } from "./headlines.ts";
 import type { LineChange } from "./line-changes.ts";

@@ -1,4 +1,4 @@
-import { titleOf } from "@receipts/formats/manifest.ts";
+import { titleOf } from "@receipts/formats/engine/manifest.ts";
 import { htmlText } from "../runs/html-text.ts";
 import type { FileChange, Place, RunChange } from "./changes.ts";
 import { headings, headlines, placesOfKind, tallyOf } from "./headlines.ts";

@@ -1,4 +1,4 @@
-import { jsonDifferences } from "@receipts/formats/json-difference.ts";
+import { jsonDifferences } from "@receipts/formats/json/json-difference.ts";
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { pointerLines } from "./pointer-lines.ts";

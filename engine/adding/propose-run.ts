@@ -1,5 +1,5 @@
 import path from "node:path";
-import type { Run } from "@receipts/formats/manifest.ts";
+import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { root } from "../project.ts";
 import { type Execution, execute } from "../runs/execute.ts";
 import { type Provided, programsOf } from "../runs/starting/provided.ts";

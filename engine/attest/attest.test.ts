@@ -2,7 +2,7 @@ import { spawnSync } from "node:child_process";
 import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import os from "node:os";
 import path from "node:path";
-import type { Run } from "@receipts/formats/manifest.ts";
+import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { auditText, folderPlace } from "../audit/audit.mjs";
 import { auditFurther } from "../audit/audit-further.ts";

@@ -1,4 +1,4 @@
-import type { Manifest } from "@receipts/formats/manifest.ts";
+import type { Manifest } from "@receipts/formats/engine/manifest.ts";
 import type { Judged } from "../runs/compare.ts";
 
 /** A file and its digest, as a signature vouches for it. */

@@ -1,7 +1,7 @@
 import { mkdtemp, rm } from "node:fs/promises";
 import os from "node:os";
 import path from "node:path";
-import { decodeManifest, type Manifest, type Run } from "@receipts/formats/manifest.ts";
+import { decodeManifest, type Manifest, type Run } from "@receipts/formats/engine/manifest.ts";
 import { removeAfterUs } from "../runs/left-behind.ts";
 import { Unavailable } from "../runs/requirements.ts";
 import { inParallel } from "../runs/rerun-all.ts";

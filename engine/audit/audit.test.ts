@@ -3,7 +3,7 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } f
 import { createServer, type Server } from "node:http";
 import os from "node:os";
 import path from "node:path";
-import { decodeManifest, type Manifest, type Run } from "@receipts/formats/manifest.ts";
+import { decodeManifest, type Manifest, type Run } from "@receipts/formats/engine/manifest.ts";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { inRoot } from "../project.ts";
 import { publishCopy } from "../publishing/copy.testing.ts";

@@ -1,6 +1,6 @@
 import { mkdir, writeFile } from "node:fs/promises";
 import path from "node:path";
-import type { Run } from "@receipts/formats/manifest.ts";
+import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { type Place, type Problem, sha256Of, withoutCarriageReturns } from "./audit.mjs";
 
 type Bytes = Uint8Array<ArrayBuffer>;

@@ -1,5 +1,5 @@
-import { jsonDifferences } from "@receipts/formats/json-difference.ts";
-import type { Run } from "@receipts/formats/manifest.ts";
+import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { jsonDifferences } from "@receipts/formats/json/json-difference.ts";
 import { parsedJson, sha256 } from "../runs/differences.ts";
 import { type Execution, execute, plainSurroundings } from "../runs/execute.ts";
 import type { Requirements } from "../runs/requirements.ts";

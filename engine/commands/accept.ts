@@ -1,6 +1,6 @@
 import { mkdir, writeFile } from "node:fs/promises";
 import path from "node:path";
-import { encodeManifest } from "@receipts/formats/manifest.ts";
+import { encodeManifest } from "@receipts/formats/engine/manifest.ts";
 import { changesOf, type RunChange } from "../accepting/changes.ts";
 import { changesMarkdown } from "../accepting/markdown.ts";
 import { changesPage } from "../accepting/page.ts";

@@ -1,7 +1,7 @@
 import { writeFile } from "node:fs/promises";
 import path from "node:path";
 import { CannotRun } from "@receipts/command-line/world.ts";
-import { encodeManifest, type Run } from "@receipts/formats/manifest.ts";
+import { encodeManifest, type Run } from "@receipts/formats/engine/manifest.ts";
 import { CannotPropose, type Proposal, proposeRun } from "../adding/propose-run.ts";
 import { inRoot, manifestPath, root } from "../project.ts";
 import { providedByProject } from "../runs/provided-by-project.ts";

@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import path from "node:path";
 import { CannotRun } from "@receipts/command-line/world.ts";
-import { encodeManifest } from "@receipts/formats/manifest.ts";
+import { encodeManifest } from "@receipts/formats/engine/manifest.ts";
 import { artifactsFolder, manifestPath } from "../project.ts";
 import { say } from "../terminal.ts";
 

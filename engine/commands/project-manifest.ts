@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import { CannotRun } from "@receipts/command-line/world.ts";
-import type { Manifest } from "@receipts/formats/manifest.ts";
+import type { Manifest } from "@receipts/formats/engine/manifest.ts";
 import { inRoot, manifestPath } from "../project.ts";
 import { readManifest, UnreadableManifest } from "../runs/manifest-file.ts";
 

@@ -1,6 +1,6 @@
 import { writeFile } from "node:fs/promises";
-import { encodeBuilders } from "@receipts/formats/builders.ts";
-import { encodeRerunReport } from "@receipts/formats/rerun-report.ts";
+import { encodeBuilders } from "@receipts/formats/engine/builders.ts";
+import { encodeRerunReport } from "@receipts/formats/engine/rerun-report.ts";
 import { checkMarkedFiles } from "../markdown/marked-files.ts";
 import { thisBuilder } from "../publishing/builders.ts";
 import { readManifest } from "../runs/manifest-file.ts";

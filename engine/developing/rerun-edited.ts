@@ -1,4 +1,4 @@
-import type { Manifest, Run } from "@receipts/formats/manifest.ts";
+import type { Manifest, Run } from "@receipts/formats/engine/manifest.ts";
 import type { Judged } from "../runs/compare.ts";
 import { readManifest } from "../runs/manifest-file.ts";
 import { earlierReport, rerunOne, writeArtifacts, writeReport } from "../runs/rerun-all.ts";

@@ -1,7 +1,7 @@
 import { readFile } from "node:fs/promises";
 import os from "node:os";
-import { type Builders, decodeBuilders } from "@receipts/formats/builders.ts";
-import { encodeManifest } from "@receipts/formats/manifest.ts";
+import { type Builders, decodeBuilders } from "@receipts/formats/engine/builders.ts";
+import { encodeManifest } from "@receipts/formats/engine/manifest.ts";
 import { sha256 } from "../runs/differences.ts";
 import type { Rerun } from "../runs/rerun-all.ts";
 import { workflowLog } from "./execution-report.ts";

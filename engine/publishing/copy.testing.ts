@@ -1,4 +1,4 @@
-import type { Manifest, Run } from "@receipts/formats/manifest.ts";
+import type { Manifest, Run } from "@receipts/formats/engine/manifest.ts";
 import { ownParts } from "../../scripts/pages/own-parts.ts";
 import type { Execution } from "../runs/execute.ts";
 import { thisBuilder } from "./builders.ts";

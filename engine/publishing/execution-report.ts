@@ -1,6 +1,6 @@
 import { existsSync, readFileSync } from "node:fs";
-import type { ExecutionReport } from "@receipts/formats/execution.ts";
-import type { Run } from "@receipts/formats/manifest.ts";
+import type { ExecutionReport } from "@receipts/formats/engine/execution.ts";
+import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { inRoot } from "../project.ts";
 import { commitOf, machine } from "../runs/machine.ts";
 import type { Rerun } from "../runs/rerun-all.ts";

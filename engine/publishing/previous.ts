@@ -5,9 +5,9 @@ import {
   type DeployedManifest,
   decodeDeployedManifest,
   type RowChange,
-} from "@receipts/formats/deploy-diff.ts";
-import { decodeHistory, type History } from "@receipts/formats/history.ts";
-import { encodeManifest, type Product } from "@receipts/formats/manifest.ts";
+} from "@receipts/formats/engine/deploy-diff.ts";
+import { decodeHistory, type History } from "@receipts/formats/engine/history.ts";
+import { encodeManifest, type Product } from "@receipts/formats/engine/manifest.ts";
 import { z } from "zod";
 import { type Place, placeOf } from "../audit/audit.mjs";
 import { differencesBetween, sha256 } from "../runs/differences.ts";

@@ -1,10 +1,10 @@
 import { mkdir, readdir, readFile, rm, writeFile } from "node:fs/promises";
 import path from "node:path";
-import { type Builders, encodeBuilders } from "@receipts/formats/builders.ts";
-import { encodeDeployDiff } from "@receipts/formats/deploy-diff.ts";
-import { encodeExecution } from "@receipts/formats/execution.ts";
-import { encodeHistory } from "@receipts/formats/history.ts";
-import { encodeManifest } from "@receipts/formats/manifest.ts";
+import { type Builders, encodeBuilders } from "@receipts/formats/engine/builders.ts";
+import { encodeDeployDiff } from "@receipts/formats/engine/deploy-diff.ts";
+import { encodeExecution } from "@receipts/formats/engine/execution.ts";
+import { encodeHistory } from "@receipts/formats/engine/history.ts";
+import { encodeManifest } from "@receipts/formats/engine/manifest.ts";
 import { auditProgram } from "../audit/program-file.ts";
 import { root } from "../project.ts";
 import { filesOf } from "../runs/accepted.ts";

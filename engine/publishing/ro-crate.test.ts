@@ -1,4 +1,4 @@
-import type { Run } from "@receipts/formats/manifest.ts";
+import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { expect, test } from "vitest";
 import { roCrateText } from "./ro-crate.ts";
 

@@ -1,5 +1,5 @@
-import type { ExecutionReport } from "@receipts/formats/execution.ts";
-import { type Manifest, type Run, titleOf } from "@receipts/formats/manifest.ts";
+import type { ExecutionReport } from "@receipts/formats/engine/execution.ts";
+import { type Manifest, type Run, titleOf } from "@receipts/formats/engine/manifest.ts";
 
 type Entity = {
   readonly "@id": string;

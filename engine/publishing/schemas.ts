@@ -1,10 +1,10 @@
-import { buildersSchema } from "@receipts/formats/builders.ts";
-import { deployDiffSchema } from "@receipts/formats/deploy-diff.ts";
-import { executionSchema } from "@receipts/formats/execution.ts";
-import { historySchema } from "@receipts/formats/history.ts";
-import { manifestSchema } from "@receipts/formats/manifest.ts";
-import { byName, schemaTexts } from "@receipts/formats/published-schema.ts";
-import { rerunReportSchema } from "@receipts/formats/rerun-report.ts";
+import { buildersSchema } from "@receipts/formats/engine/builders.ts";
+import { deployDiffSchema } from "@receipts/formats/engine/deploy-diff.ts";
+import { executionSchema } from "@receipts/formats/engine/execution.ts";
+import { historySchema } from "@receipts/formats/engine/history.ts";
+import { manifestSchema } from "@receipts/formats/engine/manifest.ts";
+import { rerunReportSchema } from "@receipts/formats/engine/rerun-report.ts";
+import { byName, schemaTexts } from "@receipts/formats/json/published-schema.ts";
 
 /** Returns the schemas of the documents that every published folder holds, as text by path. */
 export function ownSchemas(): ReadonlyMap<string, string> {

@@ -1,4 +1,4 @@
-import { valueAt } from "@receipts/formats/json-pointer.ts";
+import { valueAt } from "@receipts/formats/json/json-pointer.ts";
 import { type Separator, splitRows } from "@receipts/formats/tables/split-rows.ts";
 
 /** What a result has at a place, or a sentence that says why it has nothing there. */

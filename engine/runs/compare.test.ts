@@ -1,5 +1,5 @@
-import type { Run } from "@receipts/formats/manifest.ts";
-import type { Finding } from "@receipts/formats/rerun-report.ts";
+import type { Run } from "@receipts/formats/engine/manifest.ts";
+import type { Finding } from "@receipts/formats/engine/rerun-report.ts";
 import { beforeAll, describe, expect, test } from "vitest";
 import { root } from "../project.ts";
 import { acceptedOf } from "./accepted.ts";

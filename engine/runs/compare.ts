@@ -1,6 +1,6 @@
 import path from "node:path";
-import type { Run, Verdict } from "@receipts/formats/manifest.ts";
-import type { Finding } from "@receipts/formats/rerun-report.ts";
+import type { Run, Verdict } from "@receipts/formats/engine/manifest.ts";
+import type { Finding } from "@receipts/formats/engine/rerun-report.ts";
 import { manifestPath } from "../project.ts";
 import { acceptedOf, acceptedPath, filesOf, type Outputs, readAccepted } from "./accepted.ts";
 import { differencesBetween, sha256 } from "./differences.ts";

@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
-import { jsonDifferences } from "@receipts/formats/json-difference.ts";
-import type { Finding } from "@receipts/formats/rerun-report.ts";
+import type { Finding } from "@receipts/formats/engine/rerun-report.ts";
+import { jsonDifferences } from "@receipts/formats/json/json-difference.ts";
 
 /** Where two texts part: the first line, and for JSON each place with what stands there. */
 export type Differences = Pick<Finding, "differences" | "differing"> & { readonly line: number };

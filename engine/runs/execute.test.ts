@@ -2,7 +2,7 @@ import { mkdir, mkdtemp, rm, writeFile } from "node:fs/promises";
 import { createServer } from "node:net";
 import os from "node:os";
 import path from "node:path";
-import type { Run } from "@receipts/formats/manifest.ts";
+import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { inRoot } from "../project.ts";
 import { judge, judgeSecond, rowOf } from "./compare.ts";

@@ -4,7 +4,7 @@ import os from "node:os";
 import path from "node:path";
 import { Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
-import type { Run } from "@receipts/formats/manifest.ts";
+import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { root } from "../project.ts";
 import { endAfterUs, removeAfterUs } from "./left-behind.ts";
 import { launchOf, type Place, type Surroundings } from "./starting/launch.ts";

@@ -1,6 +1,6 @@
 import { readFile } from "node:fs/promises";
-import type { Manifest, Run } from "@receipts/formats/manifest.ts";
-import { decodeManifest } from "@receipts/formats/manifest.ts";
+import type { Manifest, Run } from "@receipts/formats/engine/manifest.ts";
+import { decodeManifest } from "@receipts/formats/engine/manifest.ts";
 import { ZodError } from "zod";
 import { inRoot, manifestPath } from "../project.ts";
 

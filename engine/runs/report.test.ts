@@ -1,4 +1,4 @@
-import type { Run } from "@receipts/formats/manifest.ts";
+import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { afterEach, expect, test, vi } from "vitest";
 import type { Judged } from "./compare.ts";
 import { differencesBetween } from "./differences.ts";

@@ -1,4 +1,4 @@
-import type { Finding } from "@receipts/formats/rerun-report.ts";
+import type { Finding } from "@receipts/formats/engine/rerun-report.ts";
 import type { Judged } from "./compare.ts";
 import { htmlText } from "./html-text.ts";
 import { typedCommand } from "./typed-command.ts";

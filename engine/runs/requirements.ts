@@ -1,4 +1,4 @@
-import type { Run } from "@receipts/formats/manifest.ts";
+import type { Run } from "@receipts/formats/engine/manifest.ts";
 
 /** The environment variables that lead a process to what was made for it, beside the usual allow-list. */
 export type Environment = Readonly<Record<string, string>>;

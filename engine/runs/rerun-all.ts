@@ -1,10 +1,10 @@
 import { mkdir, readFile, rm, writeFile } from "node:fs/promises";
 import os from "node:os";
 import path from "node:path";
-import type { Manifest, Run } from "@receipts/formats/manifest.ts";
-import { encodeManifest } from "@receipts/formats/manifest.ts";
-import type { RerunReport } from "@receipts/formats/rerun-report.ts";
-import { encodeRerunReport, rerunReportSchema } from "@receipts/formats/rerun-report.ts";
+import type { Manifest, Run } from "@receipts/formats/engine/manifest.ts";
+import { encodeManifest } from "@receipts/formats/engine/manifest.ts";
+import type { RerunReport } from "@receipts/formats/engine/rerun-report.ts";
+import { encodeRerunReport, rerunReportSchema } from "@receipts/formats/engine/rerun-report.ts";
 import { artifactsFolder, inRoot, root } from "../project.ts";
 import { acceptedOutputs, filesOf, type Outputs } from "./accepted.ts";
 import { heldToAccepted, type Judged, judge, judgeSecond, judgeUnavailable } from "./compare.ts";

@@ -1,4 +1,4 @@
-import type { Run } from "@receipts/formats/manifest.ts";
+import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { expect, test } from "vitest";
 import { noRequirements } from "./requirements.ts";
 import { rerunOne } from "./rerun-all.ts";

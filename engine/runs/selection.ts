@@ -1,4 +1,4 @@
-import type { Run } from "@receipts/formats/manifest.ts";
+import type { Run } from "@receipts/formats/engine/manifest.ts";
 
 /** Which rows of a manifest a person or a machine takes on. */
 export type Selection = {

@@ -1,7 +1,7 @@
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import os from "node:os";
 import path from "node:path";
-import type { Manifest } from "@receipts/formats/manifest.ts";
+import type { Manifest } from "@receipts/formats/engine/manifest.ts";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { acceptedExecution } from "../../tests/accepted-execution.ts";
 import type { Execution } from "./execute.ts";

@@ -1,6 +1,6 @@
 import { mkdir, readdir, readFile, writeFile } from "node:fs/promises";
 import path from "node:path";
-import { encodeManifest, type Run } from "@receipts/formats/manifest.ts";
+import { encodeManifest, type Run } from "@receipts/formats/engine/manifest.ts";
 import { z } from "zod";
 import { root } from "../project.ts";
 import { filesOf } from "./accepted.ts";

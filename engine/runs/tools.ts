@@ -1,5 +1,5 @@
 import { spawnSync } from "node:child_process";
-import type { Run } from "@receipts/formats/manifest.ts";
+import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { Unavailable } from "./requirements.ts";
 
 const versions = new Map<string, string | undefined>();

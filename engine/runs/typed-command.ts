@@ -1,5 +1,5 @@
 import { existsSync } from "node:fs";
-import type { Run } from "@receipts/formats/manifest.ts";
+import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { inRoot } from "../project.ts";
 
 /** Returns what a person types to run a row: where to stand, and the command. */

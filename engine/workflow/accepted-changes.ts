@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { decodeManifest, type Manifest, type Run } from "@receipts/formats/manifest.ts";
+import { decodeManifest, type Manifest, type Run } from "@receipts/formats/engine/manifest.ts";
 import { type FileChange, fileChange, type RunChange } from "../accepting/changes.ts";
 import { inRoot, manifestPath } from "../project.ts";
 import { acceptedPath } from "../runs/accepted.ts";

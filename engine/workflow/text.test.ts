@@ -1,4 +1,4 @@
-import type { Run } from "@receipts/formats/manifest.ts";
+import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { expect, test } from "vitest";
 import { fileChange, type RunChange } from "../accepting/changes.ts";
 import { type Results, resultsText } from "./text.ts";

@@ -1,4 +1,4 @@
-import type { Verdict } from "@receipts/formats/manifest.ts";
+import type { Verdict } from "@receipts/formats/engine/manifest.ts";
 import type { RunChange } from "../accepting/changes.ts";
 import { tallyOf } from "../accepting/headlines.ts";
 import { code, cut, runMarkdown, text } from "../accepting/markdown.ts";

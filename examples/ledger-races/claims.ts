@@ -1,4 +1,4 @@
-import type { Event } from "@receipts/formats/events.ts";
+import type { Event } from "@receipts/formats/ledger/events.ts";
 import type pg from "pg";
 import { apply } from "../../ledger/delivery/apply.ts";
 import { deliver } from "../../ledger/delivery/deliver.ts";

@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import type { World } from "@receipts/command-line/world.ts";
-import { encodeRace } from "@receipts/formats/race.ts";
+import { encodeRace } from "@receipts/formats/solver/race.ts";
 import { raceCalls } from "../../solver/race/library/race-calls.ts";
 import { raceText } from "../../solver/race/report/text.ts";
 import { holdsAt } from "../../solver/race/result/outcomes.ts";

@@ -1,4 +1,4 @@
-import type { Event } from "@receipts/formats/events.ts";
+import type { Event } from "@receipts/formats/ledger/events.ts";
 import { beforeAll, describe, expect, test } from "vitest";
 import { apply } from "../delivery/apply.ts";
 import type { Database } from "../store/database.ts";

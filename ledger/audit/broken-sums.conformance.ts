@@ -1,4 +1,4 @@
-import { toMinor } from "@receipts/formats/minor.ts";
+import { toMinor } from "@receipts/formats/ledger/minor.ts";
 import { describe, expect, test } from "vitest";
 import { appendAll } from "../journal/append-all.ts";
 import type { Ledgers } from "../testing/fresh-ledger.ts";

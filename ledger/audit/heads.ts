@@ -1,5 +1,5 @@
-import type { Head, Heads } from "@receipts/formats/heads.ts";
-import type { Anchor } from "@receipts/formats/verification.ts";
+import type { Head, Heads } from "@receipts/formats/ledger/heads.ts";
+import type { Anchor } from "@receipts/formats/ledger/verification.ts";
 import type { Database, Session } from "../store/database.ts";
 import { textOf, textOrNull, wholeOf } from "../store/row.ts";
 

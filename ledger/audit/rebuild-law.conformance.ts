@@ -1,5 +1,5 @@
-import type { Event } from "@receipts/formats/events.ts";
-import { findingCount } from "@receipts/formats/verification.ts";
+import type { Event } from "@receipts/formats/ledger/events.ts";
+import { findingCount } from "@receipts/formats/ledger/verification.ts";
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { apply } from "../delivery/apply.ts";

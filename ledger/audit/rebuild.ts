@@ -1,4 +1,4 @@
-import type { ChangedBalance, Rebuild } from "@receipts/formats/rebuild.ts";
+import type { ChangedBalance, Rebuild } from "@receipts/formats/ledger/rebuild.ts";
 import type { Database, Row, Session } from "../store/database.ts";
 import { onlyRow, textOf, textOrNull, wholeOf, wholeOrNull } from "../store/row.ts";
 import { balancesOf, WHOLE_LEDGER_SETTINGS } from "./projection.ts";

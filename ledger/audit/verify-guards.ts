@@ -1,4 +1,4 @@
-import type { DeepFindings } from "@receipts/formats/verification.ts";
+import type { DeepFindings } from "@receipts/formats/ledger/verification.ts";
 import { currencies, formerCurrencies } from "../money/currency.ts";
 import { ROLE_OF_LEDGER } from "../store/app-role.ts";
 import type { Session } from "../store/database.ts";

@@ -1,4 +1,4 @@
-import type { DeepFindings } from "@receipts/formats/verification.ts";
+import type { DeepFindings } from "@receipts/formats/ledger/verification.ts";
 import * as z from "zod";
 import type { Session } from "../store/database.ts";
 import { countOf, textOf, textOrNull, wholeOf } from "../store/row.ts";

@@ -1,4 +1,4 @@
-import { findingCount } from "@receipts/formats/verification.ts";
+import { findingCount } from "@receipts/formats/ledger/verification.ts";
 import { describe, expect, test } from "vitest";
 import { readNames } from "../reads/names.ts";
 import { verificationText } from "../report/verification-text.ts";

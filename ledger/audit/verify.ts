@@ -1,5 +1,5 @@
-import type { Head } from "@receipts/formats/heads.ts";
-import type { DeepFindings, Verification } from "@receipts/formats/verification.ts";
+import type { Head } from "@receipts/formats/ledger/heads.ts";
+import type { DeepFindings, Verification } from "@receipts/formats/ledger/verification.ts";
 import type { Database, Session } from "../store/database.ts";
 import { onlyRow, textOf, textOrNull, wholeOf, wholeOrNull } from "../store/row.ts";
 import { lostHeads } from "./heads.ts";

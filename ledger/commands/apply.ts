@@ -1,4 +1,4 @@
-import { encodeApplications } from "@receipts/formats/application.ts";
+import { encodeApplications } from "@receipts/formats/ledger/application.ts";
 import { applicationsOf, applicationsText } from "../report/texts.ts";
 import { applied, readEvents, withLedgerTo } from "./open-ledger.ts";
 import type { Place } from "./open-place.ts";

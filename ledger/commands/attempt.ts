@@ -1,6 +1,6 @@
 import { CannotRun } from "@receipts/command-line/world.ts";
-import type { Attempt, Script } from "@receipts/formats/attempts.ts";
-import { encodeAttempts, scriptSchema } from "@receipts/formats/attempts.ts";
+import type { Attempt, Script } from "@receipts/formats/ledger/attempts.ts";
+import { encodeAttempts, scriptSchema } from "@receipts/formats/ledger/attempts.ts";
 import { verifyLedger } from "../audit/verify.ts";
 import { apply } from "../delivery/apply.ts";
 import { attemptSteps } from "../scenario/attempt.ts";

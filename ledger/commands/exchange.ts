@@ -1,9 +1,9 @@
 import { CannotRun } from "@receipts/command-line/world.ts";
-import type { Book } from "@receipts/formats/book.ts";
-import { sha256Hex } from "@receipts/formats/digest.ts";
-import type { Events } from "@receipts/formats/events.ts";
-import { encodeEvents } from "@receipts/formats/events.ts";
+import type { Book } from "@receipts/formats/ledger/book.ts";
+import type { Events } from "@receipts/formats/ledger/events.ts";
+import { encodeEvents } from "@receipts/formats/ledger/events.ts";
 import { savedText } from "@receipts/formats/tables/saved-text.ts";
+import { sha256Hex } from "@receipts/formats/text/digest.ts";
 import type { ExportFormat } from "../exchange/export.ts";
 import { exportBook } from "../exchange/export.ts";
 import { planImport, takenBack } from "../exchange/import-into.ts";

@@ -1,11 +1,11 @@
 import { CannotRun } from "@receipts/command-line/world.ts";
-import { sha256OfText } from "@receipts/formats/digest.ts";
 import {
   type ExecutedSchedules,
   encodeExecutedSchedules,
-} from "@receipts/formats/executed-schedules.ts";
-import { decodeInterleaving, type Interleaving } from "@receipts/formats/interleaving.ts";
-import { databaseOf, type ScenarioDatabase } from "@receipts/formats/scenario.ts";
+} from "@receipts/formats/ledger/executed-schedules.ts";
+import { decodeInterleaving, type Interleaving } from "@receipts/formats/solver/interleaving.ts";
+import { databaseOf, type ScenarioDatabase } from "@receipts/formats/solver/scenario.ts";
+import { sha256OfText } from "@receipts/formats/text/digest.ts";
 import { connectorTo } from "../schedules/connect.ts";
 import { executeSchedule } from "../schedules/execute-schedule.ts";
 import { explained, migrated } from "./open-ledger.ts";

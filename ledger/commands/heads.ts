@@ -1,6 +1,6 @@
 import { CannotRun } from "@receipts/command-line/world.ts";
-import type { Head } from "@receipts/formats/heads.ts";
-import { encodeHeads, headsSchema } from "@receipts/formats/heads.ts";
+import type { Head } from "@receipts/formats/ledger/heads.ts";
+import { encodeHeads, headsSchema } from "@receipts/formats/ledger/heads.ts";
 import { readHeads } from "../audit/heads.ts";
 import type { LedgerOptions } from "./open-ledger.ts";
 import { withLedger } from "./open-ledger.ts";

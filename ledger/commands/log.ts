@@ -1,4 +1,4 @@
-import { encodeLog, encodeWhy } from "@receipts/formats/log.ts";
+import { encodeLog, encodeWhy } from "@receipts/formats/ledger/log.ts";
 import { logText, whyText } from "../report/log-text.ts";
 import type { Asking } from "../types.ts";
 import { explainBalance, readLog } from "../verbs/why.ts";

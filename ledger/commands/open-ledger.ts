@@ -1,5 +1,5 @@
 import { CannotRun } from "@receipts/command-line/world.ts";
-import type { Events } from "@receipts/formats/events.ts";
+import type { Events } from "@receipts/formats/ledger/events.ts";
 import type { Application } from "../delivery/apply.ts";
 import { apply } from "../delivery/apply.ts";
 import { decodeEvents } from "../delivery/decode-events.ts";

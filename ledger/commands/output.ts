@@ -1,5 +1,5 @@
 import { CannotRun } from "@receipts/command-line/world.ts";
-import { encodeBook } from "@receipts/formats/book.ts";
+import { encodeBook } from "@receipts/formats/ledger/book.ts";
 import { readBook } from "../reads/book.ts";
 import type { Database } from "../store/database.ts";
 import type { Result } from "../types.ts";

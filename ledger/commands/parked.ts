@@ -1,7 +1,7 @@
 import { CannotRun } from "@receipts/command-line/world.ts";
-import { idSchema } from "@receipts/formats/ledger-values.ts";
-import type { ParkedEvent } from "@receipts/formats/parked.ts";
-import { encodeParked } from "@receipts/formats/parked.ts";
+import { idSchema } from "@receipts/formats/ledger/ledger-values.ts";
+import type { ParkedEvent } from "@receipts/formats/ledger/parked.ts";
+import { encodeParked } from "@receipts/formats/ledger/parked.ts";
 import type { ParkedProblem } from "../delivery/parked.ts";
 import { dropParked, listParked, retryParked } from "../delivery/parked.ts";
 import { parkedAdvice, parkedText, retriedText } from "../report/relay-text.ts";

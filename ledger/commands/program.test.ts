@@ -3,7 +3,7 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "n
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { encodeEvents } from "@receipts/formats/events.ts";
+import { encodeEvents } from "@receipts/formats/ledger/events.ts";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { installations, startServer } from "../../scripts/servers/postgres.ts";
 import type { Database } from "../store/database.ts";

@@ -1,9 +1,9 @@
 import { CannotRun } from "@receipts/command-line/world.ts";
-import { encodeBalances } from "@receipts/formats/balances.ts";
-import type { Feed } from "@receipts/formats/feed.ts";
-import { encodeFeed } from "@receipts/formats/feed.ts";
-import { isCalendarDate, isInstant } from "@receipts/formats/ledger-values.ts";
-import { encodePaid } from "@receipts/formats/paid.ts";
+import { encodeBalances } from "@receipts/formats/ledger/balances.ts";
+import type { Feed } from "@receipts/formats/ledger/feed.ts";
+import { encodeFeed } from "@receipts/formats/ledger/feed.ts";
+import { isCalendarDate, isInstant } from "@receipts/formats/ledger/ledger-values.ts";
+import { encodePaid } from "@receipts/formats/ledger/paid.ts";
 import { readBalances } from "../reads/balances.ts";
 import { readBook } from "../reads/book.ts";
 import { feedOf } from "../reads/feed.ts";

@@ -1,6 +1,6 @@
 import { CannotRun } from "@receipts/command-line/world.ts";
-import { idSchema } from "@receipts/formats/ledger-values.ts";
-import { encodeRebuild } from "@receipts/formats/rebuild.ts";
+import { idSchema } from "@receipts/formats/ledger/ledger-values.ts";
+import { encodeRebuild } from "@receipts/formats/ledger/rebuild.ts";
 import { rebuildBalances } from "../audit/rebuild.ts";
 import { readNames } from "../reads/names.ts";
 import { rebuildText } from "../report/texts.ts";

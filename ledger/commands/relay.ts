@@ -1,6 +1,6 @@
 import { CannotRun } from "@receipts/command-line/world.ts";
-import type { RelayReport } from "@receipts/formats/relay.ts";
-import { encodeRelay } from "@receipts/formats/relay.ts";
+import type { RelayReport } from "@receipts/formats/ledger/relay.ts";
+import { encodeRelay } from "@receipts/formats/ledger/relay.ts";
 import { checkIds, rebase } from "../delivery/outbox.ts";
 import { relayRound } from "../delivery/relay.ts";
 import { foreignWords, relayText } from "../report/relay-text.ts";

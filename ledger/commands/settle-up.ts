@@ -1,6 +1,6 @@
 import { CannotRun } from "@receipts/command-line/world.ts";
-import type { Balances } from "@receipts/formats/balances.ts";
-import { encodeSettleUp } from "@receipts/formats/paid.ts";
+import type { Balances } from "@receipts/formats/ledger/balances.ts";
+import { encodeSettleUp } from "@receipts/formats/ledger/paid.ts";
 import { readBalances } from "../reads/balances.ts";
 import { settleUpOf } from "../reads/settle-up.ts";
 import { settleUpText } from "../report/settle-text.ts";

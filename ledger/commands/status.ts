@@ -1,4 +1,4 @@
-import { encodeStatus } from "@receipts/formats/status.ts";
+import { encodeStatus } from "@receipts/formats/ledger/status.ts";
 import { readStatus } from "../reads/status.ts";
 import { statusText } from "../report/relay-text.ts";
 import { withLedger } from "./open-ledger.ts";

@@ -1,4 +1,4 @@
-import { encodeVerification, findingCount } from "@receipts/formats/verification.ts";
+import { encodeVerification, findingCount } from "@receipts/formats/ledger/verification.ts";
 import { verifyLedger } from "../audit/verify.ts";
 import { readNames } from "../reads/names.ts";
 import { verificationText } from "../report/verification-text.ts";

@@ -1,6 +1,6 @@
 import type { World as CommandWorld } from "@receipts/command-line/world.ts";
 import { CannotRun } from "@receipts/command-line/world.ts";
-import { readPlainJson } from "@receipts/formats/plain-json.ts";
+import { readPlainJson } from "@receipts/formats/json/plain-json.ts";
 import type { Stamps } from "../journal/stamps.ts";
 import type { Database } from "../store/database.ts";
 import type { Place, Use } from "./open-place.ts";

@@ -1,4 +1,4 @@
-import type { Event } from "@receipts/formats/events.ts";
+import type { Event } from "@receipts/formats/ledger/events.ts";
 import { describe, expect, test } from "vitest";
 import { verifyLedger } from "../audit/verify.ts";
 import { inWords } from "../report/words.ts";

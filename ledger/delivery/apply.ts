@@ -1,4 +1,4 @@
-import type { Event, Events, Group } from "@receipts/formats/events.ts";
+import type { Event, Events, Group } from "@receipts/formats/ledger/events.ts";
 import type { Appended } from "../journal/append.ts";
 import type { Stamps } from "../journal/stamps.ts";
 import { stampsFor } from "../journal/stamps.ts";

@@ -1,4 +1,4 @@
-import type { Event } from "@receipts/formats/events.ts";
+import type { Event } from "@receipts/formats/ledger/events.ts";
 
 /**
  * How many events share a transaction. Each may take the lock of another group, and with its usual settings a

@@ -1,4 +1,4 @@
-import type { Event } from "@receipts/formats/events.ts";
+import type { Event } from "@receipts/formats/ledger/events.ts";
 import type { Session } from "../store/database.ts";
 import { countOf, textOf, textOrNull, truthOf } from "../store/row.ts";
 import { membersOf, subjectId, subjectOf } from "./event.ts";

@@ -1,6 +1,6 @@
-import type { Event } from "@receipts/formats/events.ts";
-import type { JournalKind } from "@receipts/formats/ledger-values.ts";
-import { journalKindSchema } from "@receipts/formats/ledger-values.ts";
+import type { Event } from "@receipts/formats/ledger/events.ts";
+import type { JournalKind } from "@receipts/formats/ledger/ledger-values.ts";
+import { journalKindSchema } from "@receipts/formats/ledger/ledger-values.ts";
 import type { Appended, AppendProblem } from "../journal/append.ts";
 import type { Stamped } from "../journal/append-all.ts";
 import { appendStamped } from "../journal/append-all.ts";

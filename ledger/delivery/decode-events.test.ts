@@ -1,4 +1,4 @@
-import { encodeEvents } from "@receipts/formats/events.ts";
+import { encodeEvents } from "@receipts/formats/ledger/events.ts";
 import { describe, expect, test } from "vitest";
 import { exchange, exchangeReversal, expense, id, settlement, story } from "../testing/story.ts";
 import { decodeEvents } from "./decode-events.ts";

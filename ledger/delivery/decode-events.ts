@@ -1,7 +1,7 @@
-import type { Events } from "@receipts/formats/events.ts";
-import { eventsSchema, firstEventsSchema } from "@receipts/formats/events.ts";
-import { inMessage } from "@receipts/formats/message-text.ts";
-import { readPlainJson } from "@receipts/formats/plain-json.ts";
+import { readPlainJson } from "@receipts/formats/json/plain-json.ts";
+import type { Events } from "@receipts/formats/ledger/events.ts";
+import { eventsSchema, firstEventsSchema } from "@receipts/formats/ledger/events.ts";
+import { inMessage } from "@receipts/formats/text/message-text.ts";
 import * as z from "zod";
 import type { Outcome } from "../outcome.ts";
 import { done, refused } from "../outcome.ts";

@@ -1,5 +1,5 @@
-import type { Event } from "@receipts/formats/events.ts";
-import { MINOR_MAX } from "@receipts/formats/minor.ts";
+import type { Event } from "@receipts/formats/ledger/events.ts";
+import { MINOR_MAX } from "@receipts/formats/ledger/minor.ts";
 import type { Appended, AppendProblem } from "../journal/append.ts";
 import { appendStamped } from "../journal/append-all.ts";
 import type { Stamps } from "../journal/stamps.ts";

@@ -1,5 +1,5 @@
-import type { Event, Split } from "@receipts/formats/events.ts";
-import { eventSchema } from "@receipts/formats/events.ts";
+import type { Event, Split } from "@receipts/formats/ledger/events.ts";
+import { eventSchema } from "@receipts/formats/ledger/events.ts";
 import * as z from "zod";
 
 export function groupOf({ group }: Event): string {

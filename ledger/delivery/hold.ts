@@ -1,4 +1,4 @@
-import type { Event } from "@receipts/formats/events.ts";
+import type { Event } from "@receipts/formats/ledger/events.ts";
 import type { Database, Session } from "../store/database.ts";
 import { countOf, textOf, truthOf } from "../store/row.ts";
 import type { ParkReason } from "./deliver.ts";

@@ -1,6 +1,6 @@
-import type { Event, Events } from "@receipts/formats/events.ts";
-import { MINOR_MAX, toMinor } from "@receipts/formats/minor.ts";
-import { findingCount } from "@receipts/formats/verification.ts";
+import type { Event, Events } from "@receipts/formats/ledger/events.ts";
+import { MINOR_MAX, toMinor } from "@receipts/formats/ledger/minor.ts";
+import { findingCount } from "@receipts/formats/ledger/verification.ts";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { verifyLedger } from "../audit/verify.ts";

@@ -1,4 +1,4 @@
-import type { Event } from "@receipts/formats/events.ts";
+import type { Event } from "@receipts/formats/ledger/events.ts";
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
 import { readStatus } from "../reads/status.ts";
 import type { Database, Session } from "../store/database.ts";

@@ -1,4 +1,4 @@
-import type { ParkedEvent } from "@receipts/formats/parked.ts";
+import type { ParkedEvent } from "@receipts/formats/ledger/parked.ts";
 import type { Stamps } from "../journal/stamps.ts";
 import type { Outcome } from "../outcome.ts";
 import { done, refused } from "../outcome.ts";

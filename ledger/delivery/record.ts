@@ -1,6 +1,6 @@
-import type { Event } from "@receipts/formats/events.ts";
-import { eventSchema } from "@receipts/formats/events.ts";
-import { jsonDifferences } from "@receipts/formats/json-difference.ts";
+import { jsonDifferences } from "@receipts/formats/json/json-difference.ts";
+import type { Event } from "@receipts/formats/ledger/events.ts";
+import { eventSchema } from "@receipts/formats/ledger/events.ts";
 import * as z from "zod";
 import { isFact } from "../journal/build-postings.ts";
 import type { Outcome } from "../outcome.ts";

@@ -1,5 +1,5 @@
-import type { Event } from "@receipts/formats/events.ts";
-import { findingCount } from "@receipts/formats/verification.ts";
+import type { Event } from "@receipts/formats/ledger/events.ts";
+import { findingCount } from "@receipts/formats/ledger/verification.ts";
 import { describe, expect, test } from "vitest";
 import { verifyLedger } from "../audit/verify.ts";
 import type { Stamps } from "../journal/stamps.ts";

@@ -1,5 +1,5 @@
-import type { Event } from "@receipts/formats/events.ts";
-import { eventSchema } from "@receipts/formats/events.ts";
+import type { Event } from "@receipts/formats/ledger/events.ts";
+import { eventSchema } from "@receipts/formats/ledger/events.ts";
 import type { Stamps } from "../journal/stamps.ts";
 import { autocommit } from "../store/autocommit.ts";
 import type { Database } from "../store/database.ts";

@@ -1,4 +1,4 @@
-import { findingCount } from "@receipts/formats/verification.ts";
+import { findingCount } from "@receipts/formats/ledger/verification.ts";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { type ClientPrograms, findClientPrograms } from "../../scripts/servers/client-programs.ts";
 import { makeCluster, startServer } from "../../scripts/servers/postgres.ts";

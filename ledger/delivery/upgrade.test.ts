@@ -1,7 +1,7 @@
 import { spawnSync } from "node:child_process";
 import { existsSync, rmSync } from "node:fs";
 import { dirname, join } from "node:path";
-import { findingCount } from "@receipts/formats/verification.ts";
+import { findingCount } from "@receipts/formats/ledger/verification.ts";
 import { expect, test } from "vitest";
 import { findClientPrograms } from "../../scripts/servers/client-programs.ts";
 import { makeCluster, ownFolder, startServer } from "../../scripts/servers/postgres.ts";

@@ -1,5 +1,5 @@
-import type { Event } from "@receipts/formats/events.ts";
-import { eventSchema } from "@receipts/formats/events.ts";
+import type { Event } from "@receipts/formats/ledger/events.ts";
+import { eventSchema } from "@receipts/formats/ledger/events.ts";
 import * as z from "zod";
 import type { Session } from "../store/database.ts";
 

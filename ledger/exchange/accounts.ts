@@ -1,4 +1,4 @@
-import type { Book, BookGroup } from "@receipts/formats/book.ts";
+import type { Book, BookGroup } from "@receipts/formats/ledger/book.ts";
 
 /** Returns the account name of a group's member. */
 export type AccountOf = (group: BookGroup, member: string) => string;

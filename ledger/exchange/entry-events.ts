@@ -1,6 +1,6 @@
-import type { Event } from "@receipts/formats/events.ts";
-import { eventSchema } from "@receipts/formats/events.ts";
-import { toMinor } from "@receipts/formats/minor.ts";
+import type { Event } from "@receipts/formats/ledger/events.ts";
+import { eventSchema } from "@receipts/formats/ledger/events.ts";
+import { toMinor } from "@receipts/formats/ledger/minor.ts";
 import { convert } from "../money/convert.ts";
 import { exponentOf } from "../money/currency.ts";
 import type { Outcome } from "../outcome.ts";

@@ -1,5 +1,5 @@
-import type { Book, BookGroup, BookJournal } from "@receipts/formats/book.ts";
-import { decimalText } from "@receipts/formats/minor.ts";
+import type { Book, BookGroup, BookJournal } from "@receipts/formats/ledger/book.ts";
+import { decimalText } from "@receipts/formats/ledger/minor.ts";
 import { exponentOf } from "../money/currency.ts";
 import type { AccountOf } from "./accounts.ts";
 import { beancountIds, beancountName, hledgerIds, hledgerName, namedAccounts } from "./accounts.ts";

@@ -1,5 +1,5 @@
-import { sha256OfText } from "@receipts/formats/digest.ts";
-import type { Event, Group } from "@receipts/formats/events.ts";
+import type { Event, Group } from "@receipts/formats/ledger/events.ts";
+import { sha256OfText } from "@receipts/formats/text/digest.ts";
 import type { Outcome } from "../outcome.ts";
 import { done, refused } from "../outcome.ts";
 import type { Database, Session } from "../store/database.ts";

@@ -1,4 +1,4 @@
-import type { Event } from "@receipts/formats/events.ts";
+import type { Event } from "@receipts/formats/ledger/events.ts";
 import type { Outcome } from "../outcome.ts";
 import { done, refused } from "../outcome.ts";
 import { idsFrom } from "../verbs/seeded-ids.ts";

@@ -1,4 +1,4 @@
-import { decimalText } from "@receipts/formats/minor.ts";
+import { decimalText } from "@receipts/formats/ledger/minor.ts";
 import { exponentOf } from "../money/currency.ts";
 import type { Outcome } from "../outcome.ts";
 import { done, refused } from "../outcome.ts";

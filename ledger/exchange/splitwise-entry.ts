@@ -1,4 +1,4 @@
-import { decimalText, isMinor } from "@receipts/formats/minor.ts";
+import { decimalText, isMinor } from "@receipts/formats/ledger/minor.ts";
 import { apportion } from "../money/apportion.ts";
 import { endedBefore } from "../money/currency.ts";
 import type { Outcome } from "../outcome.ts";

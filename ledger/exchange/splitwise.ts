@@ -1,6 +1,6 @@
-import { sha256OfText } from "@receipts/formats/digest.ts";
-import type { Event, Events } from "@receipts/formats/events.ts";
-import { labelSchema } from "@receipts/formats/events.ts";
+import type { Event, Events } from "@receipts/formats/ledger/events.ts";
+import { labelSchema } from "@receipts/formats/ledger/events.ts";
+import { sha256OfText } from "@receipts/formats/text/digest.ts";
 import { seededBits, uuidv7Maker } from "../journal/uuidv7.ts";
 import type { Outcome } from "../outcome.ts";
 import { done, refused } from "../outcome.ts";

@@ -1,5 +1,5 @@
-import type { Event } from "@receipts/formats/events.ts";
-import { encodeEvents } from "@receipts/formats/events.ts";
+import type { Event } from "@receipts/formats/ledger/events.ts";
+import { encodeEvents } from "@receipts/formats/ledger/events.ts";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import type { Database } from "../store/database.ts";
 import { openPglite } from "../store/pglite.ts";

@@ -1,5 +1,5 @@
-import type { BookGroup, BookJournal } from "@receipts/formats/book.ts";
-import { decimalText } from "@receipts/formats/minor.ts";
+import type { BookGroup, BookJournal } from "@receipts/formats/ledger/book.ts";
+import { decimalText } from "@receipts/formats/ledger/minor.ts";
 import { exponentOf } from "../money/currency.ts";
 import { csvFile, guarded } from "./csv.ts";
 import { categories, exchangeText, payersHeading, payersText } from "./own-entry.ts";

@@ -1,4 +1,4 @@
-import { toMinor } from "@receipts/formats/minor.ts";
+import { toMinor } from "@receipts/formats/ledger/minor.ts";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { Outcome } from "../outcome.ts";

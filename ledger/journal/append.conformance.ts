@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import { toMinor } from "@receipts/formats/minor.ts";
+import { toMinor } from "@receipts/formats/ledger/minor.ts";
 import { describe, expect, test } from "vitest";
 import { rebuildBalances } from "../audit/rebuild.ts";
 import { attempt } from "../store/attempt.ts";

@@ -1,4 +1,4 @@
-import { MINOR_MAX } from "@receipts/formats/minor.ts";
+import { MINOR_MAX } from "@receipts/formats/ledger/minor.ts";
 import { describe, expect, test } from "vitest";
 import {
   ANN,

@@ -1,6 +1,6 @@
-import type { Event } from "@receipts/formats/events.ts";
-import type { Money, PostingKind } from "@receipts/formats/ledger-values.ts";
-import { isMinor, toMinor } from "@receipts/formats/minor.ts";
+import type { Event } from "@receipts/formats/ledger/events.ts";
+import type { Money, PostingKind } from "@receipts/formats/ledger/ledger-values.ts";
+import { isMinor, toMinor } from "@receipts/formats/ledger/minor.ts";
 import type { Part } from "../money/apportion.ts";
 import { convert } from "../money/convert.ts";
 import { endedBefore, exponentOf } from "../money/currency.ts";

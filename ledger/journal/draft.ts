@@ -1,5 +1,5 @@
-import type { JournalKind, PostingKind } from "@receipts/formats/ledger-values.ts";
-import type { Minor } from "@receipts/formats/minor.ts";
+import type { JournalKind, PostingKind } from "@receipts/formats/ledger/ledger-values.ts";
+import type { Minor } from "@receipts/formats/ledger/minor.ts";
 
 /** A line of a journal. Positive: the member gave to the group. Negative: the member used. */
 export type Line = {

@@ -1,4 +1,4 @@
-import type { Event, Events } from "@receipts/formats/events.ts";
+import type { Event, Events } from "@receipts/formats/ledger/events.ts";
 import type { Clock, RandomBits } from "./uuidv7.ts";
 import { seededBits, uuidv7Maker } from "./uuidv7.ts";
 

@@ -1,4 +1,4 @@
-import { toMinor } from "@receipts/formats/minor.ts";
+import { toMinor } from "@receipts/formats/ledger/minor.ts";
 import { describe, expect, test } from "vitest";
 import { ANN, BEA, GROUP, id } from "../testing/story.ts";
 import type { JournalDraft, Line } from "./draft.ts";

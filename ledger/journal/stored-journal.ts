@@ -1,5 +1,5 @@
-import { journalKindSchema, postingKindSchema } from "@receipts/formats/ledger-values.ts";
-import { toMinor } from "@receipts/formats/minor.ts";
+import { journalKindSchema, postingKindSchema } from "@receipts/formats/ledger/ledger-values.ts";
+import { toMinor } from "@receipts/formats/ledger/minor.ts";
 import type { Row, Session } from "../store/database.ts";
 import { textOf, textOrNull, wholeOf } from "../store/row.ts";
 import type { JournalDraft, Line, StoredJournal } from "./draft.ts";

@@ -1,5 +1,5 @@
-import type { Minor } from "@receipts/formats/minor.ts";
-import { decimalText, isMinor } from "@receipts/formats/minor.ts";
+import type { Minor } from "@receipts/formats/ledger/minor.ts";
+import { decimalText, isMinor } from "@receipts/formats/ledger/minor.ts";
 import type { Outcome } from "../outcome.ts";
 import { done, refused } from "../outcome.ts";
 import { exponentOf } from "./currency.ts";

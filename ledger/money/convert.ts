@@ -1,5 +1,5 @@
-import type { Money } from "@receipts/formats/ledger-values.ts";
-import { isMinor } from "@receipts/formats/minor.ts";
+import type { Money } from "@receipts/formats/ledger/ledger-values.ts";
+import { isMinor } from "@receipts/formats/ledger/minor.ts";
 import type { Outcome } from "../outcome.ts";
 import { done, refused } from "../outcome.ts";
 import { exponentOf } from "./currency.ts";

@@ -1,4 +1,4 @@
-import { toMinor } from "@receipts/formats/minor.ts";
+import { toMinor } from "@receipts/formats/ledger/minor.ts";
 import { describe, expect, test } from "vitest";
 import { formatAmount, parseAmount } from "./amount.ts";
 import { convert } from "./convert.ts";

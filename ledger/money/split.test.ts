@@ -1,5 +1,5 @@
-import type { Split } from "@receipts/formats/events.ts";
-import { toMinor } from "@receipts/formats/minor.ts";
+import type { Split } from "@receipts/formats/ledger/events.ts";
+import { toMinor } from "@receipts/formats/ledger/minor.ts";
 import { describe, expect, test } from "vitest";
 import { paid, split } from "./split.ts";
 

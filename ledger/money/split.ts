@@ -1,4 +1,4 @@
-import type { Split } from "@receipts/formats/events.ts";
+import type { Split } from "@receipts/formats/ledger/events.ts";
 import type { Outcome } from "../outcome.ts";
 import { done, refused } from "../outcome.ts";
 import type { Part, Weight } from "./apportion.ts";

@@ -1,4 +1,4 @@
-import type { Split } from "@receipts/formats/events.ts";
+import type { Split } from "@receipts/formats/ledger/events.ts";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { apportionInTurns } from "./apportion.ts";

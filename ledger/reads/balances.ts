@@ -1,4 +1,4 @@
-import type { Balances } from "@receipts/formats/balances.ts";
+import type { Balances } from "@receipts/formats/ledger/balances.ts";
 import type { Database } from "../store/database.ts";
 import { textOf, textOrNull, wholeOf } from "../store/row.ts";
 

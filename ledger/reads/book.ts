@@ -1,7 +1,7 @@
-import type { Book, BookGroup, BookJournal } from "@receipts/formats/book.ts";
-import { bookVersion } from "@receipts/formats/book.ts";
-import { journalKindSchema, postingKindSchema } from "@receipts/formats/ledger-values.ts";
-import { toMinor } from "@receipts/formats/minor.ts";
+import type { Book, BookGroup, BookJournal } from "@receipts/formats/ledger/book.ts";
+import { bookVersion } from "@receipts/formats/ledger/book.ts";
+import { journalKindSchema, postingKindSchema } from "@receipts/formats/ledger/ledger-values.ts";
+import { toMinor } from "@receipts/formats/ledger/minor.ts";
 import { exponentOf } from "../money/currency.ts";
 import type { Database, Row, Session } from "../store/database.ts";
 import { countOf, textOf, textOrNull, wholeOf } from "../store/row.ts";

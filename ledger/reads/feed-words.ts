@@ -1,4 +1,4 @@
-import type { Feed } from "@receipts/formats/feed.ts";
+import type { Feed } from "@receipts/formats/ledger/feed.ts";
 import { amountText } from "../report/words.ts";
 
 /** The values from a journal that a feed sentence uses. */

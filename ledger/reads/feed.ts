@@ -1,5 +1,5 @@
-import type { Book, BookGroup, BookJournal } from "@receipts/formats/book.ts";
-import type { Feed } from "@receipts/formats/feed.ts";
+import type { Book, BookGroup, BookJournal } from "@receipts/formats/ledger/book.ts";
+import type { Feed } from "@receipts/formats/ledger/feed.ts";
 import { amountText } from "../report/words.ts";
 import type { FeedWords, Told } from "./feed-words.ts";
 import { feedWords } from "./feed-words.ts";

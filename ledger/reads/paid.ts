@@ -1,4 +1,4 @@
-import type { Paid } from "@receipts/formats/paid.ts";
+import type { Paid } from "@receipts/formats/ledger/paid.ts";
 import type { Database } from "../store/database.ts";
 import { textOf, textOrNull, wholeOf } from "../store/row.ts";
 

@@ -1,8 +1,8 @@
-import type { Split } from "@receipts/formats/events.ts";
-import { splitSchema } from "@receipts/formats/events.ts";
-import type { MemberAmount, Money } from "@receipts/formats/ledger-values.ts";
-import { memberAmountSchema } from "@receipts/formats/ledger-values.ts";
-import { toMinor } from "@receipts/formats/minor.ts";
+import type { Split } from "@receipts/formats/ledger/events.ts";
+import { splitSchema } from "@receipts/formats/ledger/events.ts";
+import type { MemberAmount, Money } from "@receipts/formats/ledger/ledger-values.ts";
+import { memberAmountSchema } from "@receipts/formats/ledger/ledger-values.ts";
+import { toMinor } from "@receipts/formats/ledger/minor.ts";
 import * as z from "zod";
 import type { Database, Row } from "../store/database.ts";
 import { countOf, textOf, truthOf, wholeOf } from "../store/row.ts";

@@ -1,5 +1,5 @@
-import type { Balances } from "@receipts/formats/balances.ts";
-import type { SettleUp, Transfer } from "@receipts/formats/paid.ts";
+import type { Balances } from "@receipts/formats/ledger/balances.ts";
+import type { SettleUp, Transfer } from "@receipts/formats/ledger/paid.ts";
 
 /** What the group owes somebody; negative: what somebody owes the group. */
 export type Open = { readonly member: string; readonly minor: bigint };

@@ -1,4 +1,4 @@
-import type { Status } from "@receipts/formats/status.ts";
+import type { Status } from "@receipts/formats/ledger/status.ts";
 import type { Database, Session } from "../store/database.ts";
 import { countOf, onlyRow, textOf, textOrNull, wholeOf, wholeOrNull } from "../store/row.ts";
 

@@ -1,4 +1,4 @@
-import type { Verification } from "@receipts/formats/verification.ts";
+import type { Verification } from "@receipts/formats/ledger/verification.ts";
 import type { Names } from "../reads/names.ts";
 import { amountText } from "./words.ts";
 

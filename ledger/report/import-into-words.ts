@@ -1,4 +1,4 @@
-import { inMessage } from "@receipts/formats/message-text.ts";
+import { inMessage } from "@receipts/formats/text/message-text.ts";
 import type { IntoProblem, Plan } from "../exchange/import-into.ts";
 import type { Doubt } from "../exchange/match-people.ts";
 import type { Told } from "../exchange/told-before.ts";

@@ -1,4 +1,4 @@
-import { inMessage } from "@receipts/formats/message-text.ts";
+import { inMessage } from "@receipts/formats/text/message-text.ts";
 import type { ImportProblem, RowProblem } from "../exchange/import-problem.ts";
 import { amountText } from "./words.ts";
 

@@ -1,6 +1,6 @@
-import type { ParkedEvent } from "@receipts/formats/parked.ts";
-import type { RelayReport } from "@receipts/formats/relay.ts";
-import type { Status } from "@receipts/formats/status.ts";
+import type { ParkedEvent } from "@receipts/formats/ledger/parked.ts";
+import type { RelayReport } from "@receipts/formats/ledger/relay.ts";
+import type { Status } from "@receipts/formats/ledger/status.ts";
 import type { ForeignIds } from "../delivery/outbox.ts";
 import type { Retried } from "../delivery/parked.ts";
 import { inWords } from "./words.ts";

@@ -1,4 +1,4 @@
-import type { Paid, SettleUp, Transfer } from "@receipts/formats/paid.ts";
+import type { Paid, SettleUp, Transfer } from "@receipts/formats/ledger/paid.ts";
 import { amountText } from "./words.ts";
 
 export function paidText({ asOf, groups }: Paid): string {

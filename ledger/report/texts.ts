@@ -1,7 +1,7 @@
-import type { Applications } from "@receipts/formats/application.ts";
-import type { Balances } from "@receipts/formats/balances.ts";
-import type { Feed } from "@receipts/formats/feed.ts";
-import type { Rebuild } from "@receipts/formats/rebuild.ts";
+import type { Applications } from "@receipts/formats/ledger/application.ts";
+import type { Balances } from "@receipts/formats/ledger/balances.ts";
+import type { Feed } from "@receipts/formats/ledger/feed.ts";
+import type { Rebuild } from "@receipts/formats/ledger/rebuild.ts";
 import type { Application } from "../delivery/apply.ts";
 import type { Names } from "../reads/names.ts";
 import { amountText, inWords } from "./words.ts";

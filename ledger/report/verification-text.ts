@@ -1,5 +1,5 @@
-import type { Verification } from "@receipts/formats/verification.ts";
-import { findingCount } from "@receipts/formats/verification.ts";
+import type { Verification } from "@receipts/formats/ledger/verification.ts";
+import { findingCount } from "@receipts/formats/ledger/verification.ts";
 import type { Names } from "../reads/names.ts";
 import { findingsOf } from "./findings.ts";
 

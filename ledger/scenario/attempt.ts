@@ -1,5 +1,5 @@
-import type { Attempt, Script, Step } from "@receipts/formats/attempts.ts";
-import type { Event } from "@receipts/formats/events.ts";
+import type { Attempt, Script, Step } from "@receipts/formats/ledger/attempts.ts";
+import type { Event } from "@receipts/formats/ledger/events.ts";
 import { deliverPatiently } from "../delivery/deliver.ts";
 import { record } from "../delivery/record.ts";
 import { PATIENCE_MS } from "../delivery/relay.ts";

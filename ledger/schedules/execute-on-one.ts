@@ -1,6 +1,6 @@
-import type { HeldValue, InterleavingStep } from "@receipts/formats/interleaving.ts";
-import { openTransactions, secondConnection } from "@receipts/formats/open-transactions.ts";
-import type { ScenarioDatabase } from "@receipts/formats/scenario.ts";
+import type { HeldValue, InterleavingStep } from "@receipts/formats/solver/interleaving.ts";
+import { openTransactions, secondConnection } from "@receipts/formats/solver/open-transactions.ts";
+import type { ScenarioDatabase } from "@receipts/formats/solver/scenario.ts";
 import type { RunStatement } from "./scenario-database.ts";
 import { observe, otherState, statementsOf } from "./scenario-database.ts";
 

@@ -1,5 +1,5 @@
-import type { HeldValue, InterleavingStep } from "@receipts/formats/interleaving.ts";
-import type { ScenarioDatabase } from "@receipts/formats/scenario.ts";
+import type { HeldValue, InterleavingStep } from "@receipts/formats/solver/interleaving.ts";
+import type { ScenarioDatabase } from "@receipts/formats/solver/scenario.ts";
 import type { RunStatement } from "./scenario-database.ts";
 import { observe, otherState, statementsOf } from "./scenario-database.ts";
 

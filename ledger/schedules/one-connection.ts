@@ -1,4 +1,4 @@
-import type { ScenarioDatabase } from "@receipts/formats/scenario.ts";
+import type { ScenarioDatabase } from "@receipts/formats/solver/scenario.ts";
 import type { EngineFiles } from "../store/pglite.ts";
 import type { StartStep } from "../store/start-migrated.ts";
 import { startMigrated } from "../store/start-migrated.ts";

@@ -1,5 +1,5 @@
-import type { HeldValue, InterleavingStep } from "@receipts/formats/interleaving.ts";
-import type { ScenarioDatabase } from "@receipts/formats/scenario.ts";
+import type { HeldValue, InterleavingStep } from "@receipts/formats/solver/interleaving.ts";
+import type { ScenarioDatabase } from "@receipts/formats/solver/scenario.ts";
 
 /** Runs one statement and returns its first value as text. */
 export type RunStatement = (sql: string) => Promise<string | undefined>;

@@ -1,4 +1,4 @@
-import { findingCount } from "@receipts/formats/verification.ts";
+import { findingCount } from "@receipts/formats/ledger/verification.ts";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { rebuildBalances } from "../audit/rebuild.ts";
 import { verifyLedger } from "../audit/verify.ts";

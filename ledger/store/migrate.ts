@@ -1,4 +1,4 @@
-import { sha256OfText } from "@receipts/formats/digest.ts";
+import { sha256OfText } from "@receipts/formats/text/digest.ts";
 import type { Outcome } from "../outcome.ts";
 import { done, refused } from "../outcome.ts";
 import { ROLE_FOR_NEW_LEDGER, ROLE_OF_LEDGER } from "./app-role.ts";

@@ -1,5 +1,5 @@
-import type { Book } from "@receipts/formats/book.ts";
-import { toMinor } from "@receipts/formats/minor.ts";
+import type { Book } from "@receipts/formats/ledger/book.ts";
+import { toMinor } from "@receipts/formats/ledger/minor.ts";
 import { ANN, BEA, GROUP, id } from "./story.ts";
 
 export const NAME = '=SUM("a, b"); \\ Ann';

@@ -1,5 +1,5 @@
-import type { Event } from "@receipts/formats/events.ts";
-import { findingCount } from "@receipts/formats/verification.ts";
+import type { Event } from "@receipts/formats/ledger/events.ts";
+import { findingCount } from "@receipts/formats/ledger/verification.ts";
 import { rebuildBalances } from "../audit/rebuild.ts";
 import { verifyLedger } from "../audit/verify.ts";
 import { subjectOf } from "../delivery/event.ts";

@@ -1,4 +1,4 @@
-import type { Event } from "@receipts/formats/events.ts";
+import type { Event } from "@receipts/formats/ledger/events.ts";
 import { deliverPatiently } from "../delivery/deliver.ts";
 import { subjectOf } from "../delivery/event.ts";
 import { record } from "../delivery/record.ts";

@@ -1,5 +1,5 @@
-import type { Event, Events } from "@receipts/formats/events.ts";
-import { toMinor } from "@receipts/formats/minor.ts";
+import type { Event, Events } from "@receipts/formats/ledger/events.ts";
+import { toMinor } from "@receipts/formats/ledger/minor.ts";
 import type { RandomBits } from "../journal/uuidv7.ts";
 import { uuidv7Maker } from "../journal/uuidv7.ts";
 

@@ -4,9 +4,9 @@ import type {
   ExchangeRecorded,
   ExpenseAmended,
   ExpenseCreated,
-} from "@receipts/formats/events.ts";
-import type { MemberAmount } from "@receipts/formats/ledger-values.ts";
-import { toMinor } from "@receipts/formats/minor.ts";
+} from "@receipts/formats/ledger/events.ts";
+import type { MemberAmount } from "@receipts/formats/ledger/ledger-values.ts";
+import { toMinor } from "@receipts/formats/ledger/minor.ts";
 import type { Stamps } from "../journal/stamps.ts";
 import { stampsFrom } from "../journal/stamps.ts";
 import { seededBits } from "../journal/uuidv7.ts";

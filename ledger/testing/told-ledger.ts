@@ -1,4 +1,4 @@
-import type { DeepFindings, Verification } from "@receipts/formats/verification.ts";
+import type { DeepFindings, Verification } from "@receipts/formats/ledger/verification.ts";
 import { apply } from "../delivery/apply.ts";
 import type { Database } from "../store/database.ts";
 import { textOf } from "../store/row.ts";

@@ -1,6 +1,6 @@
-import type { Event } from "@receipts/formats/events.ts";
-import { labelSchema } from "@receipts/formats/events.ts";
-import { isCalendarDate } from "@receipts/formats/ledger-values.ts";
+import type { Event } from "@receipts/formats/ledger/events.ts";
+import { labelSchema } from "@receipts/formats/ledger/events.ts";
+import { isCalendarDate } from "@receipts/formats/ledger/ledger-values.ts";
 import { failed } from "../answers.ts";
 import { done } from "../outcome.ts";
 import type { Database } from "../store/database.ts";

@@ -1,4 +1,4 @@
-import type { Event, ExpenseAmended, ExpenseCreated } from "@receipts/formats/events.ts";
+import type { Event, ExpenseAmended, ExpenseCreated } from "@receipts/formats/ledger/events.ts";
 import { readEvent } from "../delivery/relay.ts";
 import { exchangeKey, expenseKey, settlementKey, writeOffKey } from "../journal/keys.ts";
 import { done } from "../outcome.ts";

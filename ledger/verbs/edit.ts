@@ -1,4 +1,4 @@
-import type { Event } from "@receipts/formats/events.ts";
+import type { Event } from "@receipts/formats/ledger/events.ts";
 import { failed } from "../answers.ts";
 import { done } from "../outcome.ts";
 import type { Database } from "../store/database.ts";

@@ -1,4 +1,4 @@
-import type { Book, BookGroup, BookJournal } from "@receipts/formats/book.ts";
+import type { Book, BookGroup, BookJournal } from "@receipts/formats/ledger/book.ts";
 import { feedOf } from "../reads/feed.ts";
 import { amountText } from "../report/words.ts";
 import type { Entry, Log } from "../types.ts";

@@ -1,5 +1,5 @@
 import { nearest } from "@receipts/command-line/nearest.ts";
-import { inMessage } from "@receipts/formats/message-text.ts";
+import { inMessage } from "@receipts/formats/text/message-text.ts";
 import { failed } from "../answers.ts";
 import { done } from "../outcome.ts";
 import type { Result } from "../types.ts";

@@ -1,4 +1,4 @@
-import { isCalendarDate } from "@receipts/formats/ledger-values.ts";
+import { isCalendarDate } from "@receipts/formats/ledger/ledger-values.ts";
 import type { Session } from "../store/database.ts";
 import { textOf, textOrNull } from "../store/row.ts";
 import { idsFrom } from "./seeded-ids.ts";

@@ -1,5 +1,5 @@
-import type { Balances } from "@receipts/formats/balances.ts";
-import { toMinor } from "@receipts/formats/minor.ts";
+import type { Balances } from "@receipts/formats/ledger/balances.ts";
+import { toMinor } from "@receipts/formats/ledger/minor.ts";
 import { failed } from "../answers.ts";
 import { convert } from "../money/convert.ts";
 import { exponentOf } from "../money/currency.ts";

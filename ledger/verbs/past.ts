@@ -1,5 +1,5 @@
-import type { Event } from "@receipts/formats/events.ts";
-import { inMessage } from "@receipts/formats/message-text.ts";
+import type { Event } from "@receipts/formats/ledger/events.ts";
+import { inMessage } from "@receipts/formats/text/message-text.ts";
 import { failed } from "../answers.ts";
 import { readEvent } from "../delivery/relay.ts";
 import { done } from "../outcome.ts";

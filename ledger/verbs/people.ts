@@ -1,6 +1,6 @@
-import type { Group } from "@receipts/formats/events.ts";
-import { labelSchema } from "@receipts/formats/events.ts";
-import { inMessage } from "@receipts/formats/message-text.ts";
+import type { Group } from "@receipts/formats/ledger/events.ts";
+import { labelSchema } from "@receipts/formats/ledger/events.ts";
+import { inMessage } from "@receipts/formats/text/message-text.ts";
 import { failed } from "../answers.ts";
 import { declareGroups } from "../delivery/apply.ts";
 import { done } from "../outcome.ts";

@@ -1,4 +1,4 @@
-import type { Event } from "@receipts/formats/events.ts";
+import type { Event } from "@receipts/formats/ledger/events.ts";
 import type { ParkReason } from "../delivery/deliver.ts";
 import type { RecordProblem } from "../delivery/problem.ts";
 import { amountText, inWords } from "../report/words.ts";

@@ -1,7 +1,7 @@
-import type { Split } from "@receipts/formats/events.ts";
-import type { MemberAmount } from "@receipts/formats/ledger-values.ts";
-import { inMessage } from "@receipts/formats/message-text.ts";
-import { toMinor } from "@receipts/formats/minor.ts";
+import type { Split } from "@receipts/formats/ledger/events.ts";
+import type { MemberAmount } from "@receipts/formats/ledger/ledger-values.ts";
+import { toMinor } from "@receipts/formats/ledger/minor.ts";
+import { inMessage } from "@receipts/formats/text/message-text.ts";
 import { failed } from "../answers.ts";
 import { parseAmount } from "../money/amount.ts";
 import { apportion } from "../money/apportion.ts";

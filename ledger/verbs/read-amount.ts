@@ -1,5 +1,5 @@
-import { inMessage } from "@receipts/formats/message-text.ts";
-import type { Minor } from "@receipts/formats/minor.ts";
+import type { Minor } from "@receipts/formats/ledger/minor.ts";
+import { inMessage } from "@receipts/formats/text/message-text.ts";
 import { failed } from "../answers.ts";
 import { parseAmount } from "../money/amount.ts";
 import { exponentOf } from "../money/currency.ts";

@@ -1,4 +1,4 @@
-import { sha256OfText } from "@receipts/formats/digest.ts";
+import { sha256OfText } from "@receipts/formats/text/digest.ts";
 
 /**
  * Derives version 8 UUIDs (RFC 9562, 5.8) from the digest of a seed and a purpose, so that a retry gets the

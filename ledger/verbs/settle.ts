@@ -1,6 +1,6 @@
-import type { Balances } from "@receipts/formats/balances.ts";
-import type { Event } from "@receipts/formats/events.ts";
-import { toMinor } from "@receipts/formats/minor.ts";
+import type { Balances } from "@receipts/formats/ledger/balances.ts";
+import type { Event } from "@receipts/formats/ledger/events.ts";
+import { toMinor } from "@receipts/formats/ledger/minor.ts";
 import { failed } from "../answers.ts";
 import { done } from "../outcome.ts";
 import { readBalances } from "../reads/balances.ts";

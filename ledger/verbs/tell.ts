@@ -1,4 +1,4 @@
-import type { Event, Events } from "@receipts/formats/events.ts";
+import type { Event, Events } from "@receipts/formats/ledger/events.ts";
 import { failed } from "../answers.ts";
 import { apply } from "../delivery/apply.ts";
 import type { Delivery } from "../delivery/deliver.ts";

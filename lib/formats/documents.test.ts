@@ -3,8 +3,8 @@ import path from "node:path";
 import { describe, expect, test } from "vitest";
 import * as z from "zod";
 import { documentSchemas } from "./documents.ts";
-import { decodeManifest } from "./manifest.ts";
-import { schemaPath, schemaTexts } from "./published-schema.ts";
+import { decodeManifest } from "./engine/manifest.ts";
+import { schemaPath, schemaTexts } from "./json/published-schema.ts";
 
 const root = path.resolve(import.meta.dirname, "../..");
 const manifest = decodeManifest(readFileSync(path.join(root, "deploy-manifest.json"), "utf8"));

@@ -1,4 +1,4 @@
-import type { Run } from "@receipts/formats/manifest.ts";
+import type { Run } from "@receipts/formats/engine/manifest.ts";
 import type { Place, Problem } from "receipts/audit/audit.mjs";
 import type { ResultCheck } from "receipts/audit/audit-further.ts";
 import { artifactName, problem, readPublished, writeInto } from "receipts/audit/published-copy.ts";

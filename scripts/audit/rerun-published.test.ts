@@ -2,7 +2,7 @@ import { spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import os from "node:os";
 import path from "node:path";
-import type { Run } from "@receipts/formats/manifest.ts";
+import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { auditText, folderPlace } from "receipts/audit/audit.mjs";
 import { auditFurther } from "receipts/audit/audit-further.ts";
 import { publishCopy } from "receipts/publishing/copy.testing.ts";

@@ -155,10 +155,13 @@ export const kernels: readonly Kernel[] = [
   {
     name: "manifest",
     files: [
-      "lib/formats/{deploy-diff,json-difference,json-pointer}.ts",
+      "lib/formats/{engine/deploy-diff,json/json-difference,json/json-pointer}.ts",
       "engine/runs/{compare,differences}.ts",
     ],
-    tests: ["lib/formats/{deploy-diff,json-difference}.test.ts", "engine/runs/compare.test.ts"],
+    tests: [
+      "lib/formats/{engine/deploy-diff,json/json-difference}.test.ts",
+      "engine/runs/compare.test.ts",
+    ],
   },
 ];
 

@@ -1,5 +1,5 @@
 import { readFileSync, writeFileSync } from "node:fs";
-import { decodeMutation, encodeMutation } from "@receipts/formats/hard-use.ts";
+import { decodeMutation, encodeMutation } from "@receipts/formats/site/hard-use.ts";
 import { z } from "zod";
 import { inRoot } from "../paths.ts";
 import type { KernelOnDisk } from "./kernels.ts";

@@ -1,5 +1,5 @@
 import { readFile } from "node:fs/promises";
-import type { Manifest, Run } from "@receipts/formats/manifest.ts";
+import type { Manifest, Run } from "@receipts/formats/engine/manifest.ts";
 import { inRoot } from "../paths.ts";
 
 /** Files to write, by path from the top of the repository, and the manifest with its new row. */

@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { repositoryIn } from "@receipts/formats/repository-address.ts";
+import { repositoryIn } from "@receipts/formats/site/repository-address.ts";
 import * as z from "zod";
 import { inRoot } from "../paths.ts";
 import { archiveOf } from "./archive.ts";

@@ -2,7 +2,7 @@ import { execFile } from "node:child_process";
 import { mkdir, rm } from "node:fs/promises";
 import path from "node:path";
 import { promisify } from "node:util";
-import type { programsTakenHome } from "@receipts/formats/take-home.ts";
+import type { programsTakenHome } from "@receipts/formats/site/take-home.ts";
 import { cachedFrom, sources } from "../cache.ts";
 import { inRoot } from "../paths.ts";
 import { bundleAsCommonJs, bundleProgram, librariesOf, oldestNode } from "../programs/bundle.ts";

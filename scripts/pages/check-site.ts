@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import path from "node:path";
-import type { Run } from "@receipts/formats/manifest.ts";
+import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { type MadePage, madeFiles, madePages } from "./made-pages.ts";
 
 /** Something that a made site must not have: the file it is in, and a sentence about it. */

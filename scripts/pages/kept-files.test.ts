@@ -1,8 +1,8 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import os from "node:os";
 import path from "node:path";
-import { decodeExecution } from "@receipts/formats/execution.ts";
-import type { Manifest } from "@receipts/formats/manifest.ts";
+import { decodeExecution } from "@receipts/formats/engine/execution.ts";
+import type { Manifest } from "@receipts/formats/engine/manifest.ts";
 import { audit, folderPlace } from "receipts/audit/audit.mjs";
 import { thisBuilder } from "receipts/publishing/builders.ts";
 import { readPrevious, sinceDeploy } from "receipts/publishing/previous.ts";

@@ -1,6 +1,6 @@
 import { mkdir, writeFile } from "node:fs/promises";
 import path from "node:path";
-import { decodeExecution, type ExecutionReport } from "@receipts/formats/execution.ts";
+import { decodeExecution, type ExecutionReport } from "@receipts/formats/engine/execution.ts";
 import type { Place } from "receipts/audit/audit.mjs";
 import { sha256 } from "receipts/runs/differences.ts";
 import { madeFiles } from "./made-pages.ts";

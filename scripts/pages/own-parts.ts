@@ -1,6 +1,6 @@
 import { readFile } from "node:fs/promises";
 import { documentSchemas } from "@receipts/formats/documents.ts";
-import { schemaTexts } from "@receipts/formats/published-schema.ts";
+import { schemaTexts } from "@receipts/formats/json/published-schema.ts";
 import type { OwnParts } from "receipts/publishing/publish.ts";
 import { inRoot } from "../paths.ts";
 

@@ -14,7 +14,7 @@ import {
 import os from "node:os";
 import path from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
-import type { Run } from "@receipts/formats/manifest.ts";
+import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { readManifest } from "receipts/runs/manifest-file.ts";
 import { afterAll, describe, expect, test } from "vitest";
 import { inRoot, root } from "../paths.ts";

@@ -1,6 +1,6 @@
 import { gunzipSync } from "node:zlib";
-import type { Manifest } from "@receipts/formats/manifest.ts";
-import { archiveFile, programFile, programsTakenHome } from "@receipts/formats/take-home.ts";
+import type { Manifest } from "@receipts/formats/engine/manifest.ts";
+import { archiveFile, programFile, programsTakenHome } from "@receipts/formats/site/take-home.ts";
 import { unpackTar } from "modern-tar";
 import { sha256 } from "receipts/runs/differences.ts";
 import type { Rerun } from "receipts/runs/rerun-all.ts";

@@ -11,7 +11,7 @@ import {
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
-import type { Run } from "@receipts/formats/manifest.ts";
+import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { Unavailable } from "receipts/runs/requirements.ts";
 import { complain, say } from "receipts/terminal.ts";
 import { openRequirements } from "../servers/requirements.ts";

@@ -1,5 +1,5 @@
-import { type Run, titleOf } from "@receipts/formats/manifest.ts";
-import { archiveFile, programFile } from "@receipts/formats/take-home.ts";
+import { type Run, titleOf } from "@receipts/formats/engine/manifest.ts";
+import { archiveFile, programFile } from "@receipts/formats/site/take-home.ts";
 import { build } from "esbuild";
 import { filesOf, type Outputs } from "receipts/runs/accepted.ts";
 import { archiveOf } from "../pack/archive.ts";

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
-import { admissionSchema } from "@receipts/formats/admission.ts";
-import { firstBookSchema } from "@receipts/formats/book.ts";
-import { decodeRace } from "@receipts/formats/race.ts";
+import { firstBookSchema } from "@receipts/formats/ledger/book.ts";
+import { admissionSchema } from "@receipts/formats/solver/admission.ts";
+import { decodeRace } from "@receipts/formats/solver/race.ts";
 import { expect, test } from "vitest";
 import { languages } from "../language/language.ts";
 import { cardOf } from "./card.ts";

@@ -1,7 +1,7 @@
-import type { Admission } from "@receipts/formats/admission.ts";
-import type { Book } from "@receipts/formats/book.ts";
-import type { Race } from "@receipts/formats/race.ts";
-import { walk } from "@receipts/formats/race-walk.ts";
+import type { Book } from "@receipts/formats/ledger/book.ts";
+import type { Admission } from "@receipts/formats/solver/admission.ts";
+import type { Race } from "@receipts/formats/solver/race.ts";
+import { walk } from "@receipts/formats/solver/race-walk.ts";
 import type { Language } from "../language/language.ts";
 import { finishedOrders } from "../views/orders/finished-orders.ts";
 import { grouped } from "../views/yen.ts";

@@ -1,5 +1,5 @@
-import { type Admission, anyAdmissionSchema } from "@receipts/formats/admission.ts";
-import type { Run } from "@receipts/formats/manifest.ts";
+import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { type Admission, anyAdmissionSchema } from "@receipts/formats/solver/admission.ts";
 import { documentOf } from "./products.ts";
 import { runNamed } from "./runs.ts";
 

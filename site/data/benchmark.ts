@@ -1,4 +1,8 @@
-import { type Benchmark, benchmarkSubjects, decodeBenchmark } from "@receipts/formats/benchmark.ts";
+import {
+  type Benchmark,
+  benchmarkSubjects,
+  decodeBenchmark,
+} from "@receipts/formats/site/benchmark.ts";
 import { fileLink } from "../language/links.ts";
 import { fault } from "./fault.ts";
 import { repositoryText } from "./repository.ts";

@@ -1,5 +1,5 @@
-import { type Builders, decodeBuilders } from "@receipts/formats/builders.ts";
-import { type DeployDiff, deployDiffSchema } from "@receipts/formats/deploy-diff.ts";
+import { type Builders, decodeBuilders } from "@receipts/formats/engine/builders.ts";
+import { type DeployDiff, deployDiffSchema } from "@receipts/formats/engine/deploy-diff.ts";
 import { digestOf } from "./digests.ts";
 import { repositoryText } from "./repository.ts";
 

@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { decodeManifest } from "@receipts/formats/manifest.ts";
+import { decodeManifest } from "@receipts/formats/engine/manifest.ts";
 import { expect, test } from "vitest";
 import { derivationOf } from "./derivation.ts";
 

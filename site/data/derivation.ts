@@ -1,5 +1,5 @@
-import { type Admission, anyAdmissionSchema } from "@receipts/formats/admission.ts";
-import type { Run } from "@receipts/formats/manifest.ts";
+import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { type Admission, anyAdmissionSchema } from "@receipts/formats/solver/admission.ts";
 
 /** A step behind a figure: a line of one of the run's inputs, and what it contributes. */
 export type DerivationStep = {

@@ -1,5 +1,5 @@
 import { hash } from "node:crypto";
-import type { Run } from "@receipts/formats/manifest.ts";
+import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { fault } from "./fault.ts";
 import { artifactText } from "./products.ts";
 import { remembered } from "./remembered.ts";

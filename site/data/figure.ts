@@ -1,4 +1,4 @@
-import { valueAt } from "@receipts/formats/json-pointer.ts";
+import { valueAt } from "@receipts/formats/json/json-pointer.ts";
 
 /** The type of value that a page expects at a pointer. */
 export type FigureKind = "number" | "count" | "word";

@@ -5,7 +5,7 @@ import {
   type FaultCounts,
   type FuzzCounts,
   type MutationCounts,
-} from "@receipts/formats/hard-use.ts";
+} from "@receipts/formats/site/hard-use.ts";
 import { fault } from "./fault.ts";
 import { repositoryText } from "./repository.ts";
 

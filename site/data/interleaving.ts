@@ -1,10 +1,10 @@
+import type { Run } from "@receipts/formats/engine/manifest.ts";
 import {
   type ExecutedSchedules,
   executedSchedulesSchema,
-} from "@receipts/formats/executed-schedules.ts";
-import { type Interleaving, interleavingSchema } from "@receipts/formats/interleaving.ts";
-import type { Run } from "@receipts/formats/manifest.ts";
-import { databaseOf, type ScenarioDatabase } from "@receipts/formats/scenario.ts";
+} from "@receipts/formats/ledger/executed-schedules.ts";
+import { type Interleaving, interleavingSchema } from "@receipts/formats/solver/interleaving.ts";
+import { databaseOf, type ScenarioDatabase } from "@receipts/formats/solver/scenario.ts";
 import { fault } from "./fault.ts";
 import { documentOf } from "./products.ts";
 import { repositoryText } from "./repository.ts";

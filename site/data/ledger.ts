@@ -1,14 +1,14 @@
-import { type Attempts, attemptsSchema } from "@receipts/formats/attempts.ts";
+import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { type Attempts, attemptsSchema } from "@receipts/formats/ledger/attempts.ts";
 import {
   type Book,
   type BookGroup,
   type BookJournal,
   bookSchema,
   firstBookSchema,
-} from "@receipts/formats/book.ts";
-import type { Run } from "@receipts/formats/manifest.ts";
-import { type Rebuild, rebuildSchema } from "@receipts/formats/rebuild.ts";
-import { type Verification, verificationSchema } from "@receipts/formats/verification.ts";
+} from "@receipts/formats/ledger/book.ts";
+import { type Rebuild, rebuildSchema } from "@receipts/formats/ledger/rebuild.ts";
+import { type Verification, verificationSchema } from "@receipts/formats/ledger/verification.ts";
 import { fault } from "./fault.ts";
 import { documentOf } from "./products.ts";
 import { runNamed } from "./runs.ts";

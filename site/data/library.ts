@@ -1,4 +1,4 @@
-import { type PackageReference, referenceSchema } from "@receipts/formats/reference.ts";
+import { type PackageReference, referenceSchema } from "@receipts/formats/solver/reference.ts";
 import { documentOf } from "./products.ts";
 import { runNamed } from "./runs.ts";
 

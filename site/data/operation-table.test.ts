@@ -1,4 +1,4 @@
-import type { Admission, AdmissionOperation } from "@receipts/formats/admission.ts";
+import type { Admission, AdmissionOperation } from "@receipts/formats/solver/admission.ts";
 import { expect, test } from "vitest";
 import { operationTable } from "./operation-table.ts";
 

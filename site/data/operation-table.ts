@@ -1,4 +1,4 @@
-import type { Admission, AdmissionOperation } from "@receipts/formats/admission.ts";
+import type { Admission, AdmissionOperation } from "@receipts/formats/solver/admission.ts";
 
 /** How the inputs of a batch go into a table: one column a field where all operations share them. */
 export type OperationTable = {

@@ -1,5 +1,5 @@
 import { posix } from "node:path";
-import type { Run } from "@receipts/formats/manifest.ts";
+import type { Run } from "@receipts/formats/engine/manifest.ts";
 
 export type PlaceInFile = { readonly text: string; readonly path: string; readonly line: number };
 

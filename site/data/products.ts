@@ -1,4 +1,4 @@
-import type { Product, Run } from "@receipts/formats/manifest.ts";
+import type { Product, Run } from "@receipts/formats/engine/manifest.ts";
 import * as z from "zod/v4/core";
 import { fault } from "./fault.ts";
 import { remembered } from "./remembered.ts";

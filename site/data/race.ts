@@ -1,5 +1,5 @@
-import type { Run } from "@receipts/formats/manifest.ts";
-import { type Race, raceSchema } from "@receipts/formats/race.ts";
+import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { type Race, raceSchema } from "@receipts/formats/solver/race.ts";
 import type { Language } from "../language/language.ts";
 import { artifactLink, runLink } from "../language/links.ts";
 import { type ShownRace, shownRace } from "../views/race/shown-race.ts";

@@ -1,4 +1,7 @@
-import { type RepositoryVariables, repositoryIn } from "@receipts/formats/repository-address.ts";
+import {
+  type RepositoryVariables,
+  repositoryIn,
+} from "@receipts/formats/site/repository-address.ts";
 
 /** Returns the repository's address. Returns undefined if it is unknown, and pages then omit the link. */
 export function repositoryAddress(

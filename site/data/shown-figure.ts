@@ -1,4 +1,4 @@
-import type { Run } from "@receipts/formats/manifest.ts";
+import type { Run } from "@receipts/formats/engine/manifest.ts";
 import type { Language } from "../language/language.ts";
 import { runLink } from "../language/links.ts";
 import { element } from "../markup/markup.ts";

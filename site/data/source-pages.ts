@@ -1,5 +1,5 @@
 import { getCollection } from "astro:content";
-import type { Run } from "@receipts/formats/manifest.ts";
+import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { shownRuns } from "./runs.ts";
 
 /** A file that has a page: something that runs were given, or that an article quotes. */

@@ -1,10 +1,10 @@
-import type { Run } from "@receipts/formats/manifest.ts";
+import type { Run } from "@receipts/formats/engine/manifest.ts";
 import {
   archiveFile,
   installLine,
   programVersion,
   rerunLine,
-} from "@receipts/formats/take-home.ts";
+} from "@receipts/formats/site/take-home.ts";
 import { repositoryText } from "./repository.ts";
 
 /** Commands for the reader's shell. */

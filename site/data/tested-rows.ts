@@ -1,4 +1,4 @@
-import type { Tests } from "@receipts/formats/tests.ts";
+import type { Tests } from "@receipts/formats/solver/tests.ts";
 
 /** One tested package: its counts and where they stand in the document, and what its suites are about. */
 export type TestedRow = {

@@ -1,4 +1,4 @@
-import { type Tests, testsSchema } from "@receipts/formats/tests.ts";
+import { type Tests, testsSchema } from "@receipts/formats/solver/tests.ts";
 import { documentOf } from "./products.ts";
 import { runNamed } from "./runs.ts";
 

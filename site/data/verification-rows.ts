@@ -1,5 +1,5 @@
-import type { Book } from "@receipts/formats/book.ts";
-import type { Verification } from "@receipts/formats/verification.ts";
+import type { Book } from "@receipts/formats/ledger/book.ts";
+import type { Verification } from "@receipts/formats/ledger/verification.ts";
 import type { LedgerWords } from "../language/ledger-words.ts";
 import { amountText, memberName } from "../views/ledger-text.ts";
 

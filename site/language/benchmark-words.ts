@@ -1,4 +1,4 @@
-import type { BenchmarkAbsence, BenchmarkSubject } from "@receipts/formats/benchmark.ts";
+import type { BenchmarkAbsence, BenchmarkSubject } from "@receipts/formats/site/benchmark.ts";
 import type { Language } from "./language.ts";
 
 type Subjects = Readonly<Record<BenchmarkSubject, string>>;

@@ -1,5 +1,5 @@
-import type { InterleavingProperty } from "@receipts/formats/interleaving.ts";
-import type { SecondConnection } from "@receipts/formats/open-transactions.ts";
+import type { InterleavingProperty } from "@receipts/formats/solver/interleaving.ts";
+import type { SecondConnection } from "@receipts/formats/solver/open-transactions.ts";
 import { inJapanese } from "./model-names.ts";
 
 type Asked = Pick<InterleavingProperty, "expect" | "moment">;

@@ -1,5 +1,5 @@
-import type { JournalKind, PostingKind } from "@receipts/formats/ledger-values.ts";
-import type { DeepFindings } from "@receipts/formats/verification.ts";
+import type { JournalKind, PostingKind } from "@receipts/formats/ledger/ledger-values.ts";
+import type { DeepFindings } from "@receipts/formats/ledger/verification.ts";
 
 type DeepCheck = keyof DeepFindings;
 

@@ -1,4 +1,4 @@
-import type { Verdict } from "@receipts/formats/manifest.ts";
+import type { Verdict } from "@receipts/formats/engine/manifest.ts";
 
 const en = {
   verdicts: {

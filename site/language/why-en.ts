@@ -1,9 +1,9 @@
-import type { Admission, AdmissionOperation } from "@receipts/formats/admission.ts";
+import type { Admission, AdmissionOperation } from "@receipts/formats/solver/admission.ts";
 import {
   independenceSentences,
   replaySentence,
   sentencesOf,
-} from "@receipts/formats/admission-sentences.ts";
+} from "@receipts/formats/solver/admission-sentences.ts";
 import { emphasised, type Sentence, strong } from "./sentence.ts";
 
 /** Returns why an operation was not admitted, in the sentences that the command line prints; none for others. */

@@ -3,8 +3,8 @@ import type {
   AdmissionOperation,
   BoundWhy,
   PropertyWhy,
-} from "@receipts/formats/admission.ts";
-import { changeOf, dependences, endsOf } from "@receipts/formats/admission-sentences.ts";
+} from "@receipts/formats/solver/admission.ts";
+import { changeOf, dependences, endsOf } from "@receipts/formats/solver/admission-sentences.ts";
 import { inJapanese } from "./model-names.ts";
 import { type Sentence, strong } from "./sentence.ts";
 

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
-import { decodeAdmission } from "@receipts/formats/admission.ts";
-import { sentencesOf } from "@receipts/formats/admission-sentences.ts";
+import { decodeAdmission } from "@receipts/formats/solver/admission.ts";
+import { sentencesOf } from "@receipts/formats/solver/admission-sentences.ts";
 import { expect, test } from "vitest";
 import { htmlOf } from "../markup/html.ts";
 import { element } from "../markup/markup.ts";

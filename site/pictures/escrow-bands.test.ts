@@ -1,4 +1,4 @@
-import type { Admission, AdmissionKey, BoundWhy } from "@receipts/formats/admission.ts";
+import type { Admission, AdmissionKey, BoundWhy } from "@receipts/formats/solver/admission.ts";
 import { expect, test } from "vitest";
 import { type BandFrame, escrowBands } from "./escrow-bands.ts";
 import { extremes, scaleBetween } from "./scale.ts";

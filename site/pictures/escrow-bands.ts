@@ -1,4 +1,4 @@
-import type { Admission, AdmissionKey, BoundWhy } from "@receipts/formats/admission.ts";
+import type { Admission, AdmissionKey, BoundWhy } from "@receipts/formats/solver/admission.ts";
 import { extremes, type Scale, scaleBetween } from "./scale.ts";
 
 /** How large a picture is drawn, in the units of its view box. */

@@ -1,4 +1,4 @@
-import type { BenchmarkCurve } from "@receipts/formats/benchmark.ts";
+import type { BenchmarkCurve } from "@receipts/formats/site/benchmark.ts";
 import { describe, expect, test } from "vitest";
 import { type GrowthFrame, growthPicture, roundAmounts } from "./growth.ts";
 

@@ -1,5 +1,5 @@
-import type { BenchmarkCurve } from "@receipts/formats/benchmark.ts";
-import { amountText } from "@receipts/formats/benchmark-texts.ts";
+import type { BenchmarkCurve } from "@receipts/formats/site/benchmark.ts";
+import { amountText } from "@receipts/formats/site/benchmark-texts.ts";
 
 /** How large a picture is drawn, in the units of its view box. */
 export type GrowthFrame = {

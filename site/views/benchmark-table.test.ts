@@ -1,4 +1,4 @@
-import { type BenchmarkFigure, targetTally } from "@receipts/formats/benchmark.ts";
+import { type BenchmarkFigure, targetTally } from "@receipts/formats/site/benchmark.ts";
 import { expect, test } from "vitest";
 import { benchmarkWords } from "../language/benchmark-words.ts";
 import { htmlOf } from "../markup/html.ts";

@@ -1,5 +1,5 @@
-import type { BenchmarkFigure, BenchmarkMeasured } from "@receipts/formats/benchmark.ts";
-import { amountIn, ratioText, targetText } from "@receipts/formats/benchmark-texts.ts";
+import type { BenchmarkFigure, BenchmarkMeasured } from "@receipts/formats/site/benchmark.ts";
+import { amountIn, ratioText, targetText } from "@receipts/formats/site/benchmark-texts.ts";
 import { type BenchmarkWords, unitName } from "../language/benchmark-words.ts";
 import type { Language } from "../language/language.ts";
 import { element, type Markup, type MarkupElement, mark } from "../markup/markup.ts";

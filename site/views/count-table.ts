@@ -1,4 +1,4 @@
-import { amountText } from "@receipts/formats/benchmark-texts.ts";
+import { amountText } from "@receipts/formats/site/benchmark-texts.ts";
 import { element, type Markup, type MarkupElement, mark } from "../markup/markup.ts";
 import { columnHead, numberCell, numberHead, row, rowHead, scrollable, table } from "./table.ts";
 

@@ -1,4 +1,4 @@
-import type { PackageReference } from "@receipts/formats/reference.ts";
+import type { PackageReference } from "@receipts/formats/solver/reference.ts";
 
 /** Returns the path of a package's page, without the language: `library/yichus/spec`. */
 export function packagePath(name: string): string {

@@ -1,5 +1,5 @@
-import type { BenchmarkCurve } from "@receipts/formats/benchmark.ts";
-import { amountIn, amountText } from "@receipts/formats/benchmark-texts.ts";
+import type { BenchmarkCurve } from "@receipts/formats/site/benchmark.ts";
+import { amountIn, amountText } from "@receipts/formats/site/benchmark-texts.ts";
 import { type BenchmarkWords, unitName } from "../language/benchmark-words.ts";
 import type { Language } from "../language/language.ts";
 import { element, type MarkupElement } from "../markup/markup.ts";

@@ -1,4 +1,4 @@
-import type { Book, BookGroup, BookJournal } from "@receipts/formats/book.ts";
+import type { Book, BookGroup, BookJournal } from "@receipts/formats/ledger/book.ts";
 import { dateInWords } from "../language/dates.ts";
 import type { Language } from "../language/language.ts";
 import { ledgerWords } from "../language/ledger-words.ts";

@@ -1,5 +1,5 @@
-import type { Book, BookGroup } from "@receipts/formats/book.ts";
-import { decimalText } from "@receipts/formats/minor.ts";
+import type { Book, BookGroup } from "@receipts/formats/ledger/book.ts";
+import { decimalText } from "@receipts/formats/ledger/minor.ts";
 
 /** Formats minor units as people write them, with a minus sign as wide as a digit. */
 export function amountText(book: Book, currency: string, minor: bigint): string {

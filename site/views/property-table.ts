@@ -1,4 +1,4 @@
-import type { Interleaving, InterleavingProperty } from "@receipts/formats/interleaving.ts";
+import type { Interleaving, InterleavingProperty } from "@receipts/formats/solver/interleaving.ts";
 import type { InterleavingWords } from "../language/interleaving-words.ts";
 import { element, type Markup, type MarkupElement, mark } from "../markup/markup.ts";
 import { cell, columnHead, row, rowHead, scrollable, table } from "./table.ts";

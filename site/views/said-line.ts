@@ -1,5 +1,5 @@
-import { regionOfPointer } from "@receipts/formats/json-place.ts";
-import { valueAt } from "@receipts/formats/json-pointer.ts";
+import { regionOfPointer } from "@receipts/formats/json/json-place.ts";
+import { valueAt } from "@receipts/formats/json/json-pointer.ts";
 import { element, type Markup } from "../markup/markup.ts";
 
 /** The lines of a run's output that contain a number, split around the number. */

@@ -1,11 +1,15 @@
-import type { ExecutedSchedules } from "@receipts/formats/executed-schedules.ts";
+import type { ExecutedSchedules } from "@receipts/formats/ledger/executed-schedules.ts";
 import type {
   HeldValue,
   Interleaving,
   InterleavingSchedule,
   InterleavingStep,
-} from "@receipts/formats/interleaving.ts";
-import { type Lanes, type LaneValue, lanesOf } from "@receipts/formats/interleaving-lanes.ts";
+} from "@receipts/formats/solver/interleaving.ts";
+import {
+  type Lanes,
+  type LaneValue,
+  lanesOf,
+} from "@receipts/formats/solver/interleaving-lanes.ts";
 import type { InterleavingWords } from "../language/interleaving-words.ts";
 import { element, type Markup, type MarkupElement, mark } from "../markup/markup.ts";
 import { type FurtherLane, lanesPicture } from "./lanes-picture.ts";

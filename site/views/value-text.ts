@@ -1,4 +1,4 @@
-import type { HeldValue } from "@receipts/formats/interleaving.ts";
+import type { HeldValue } from "@receipts/formats/solver/interleaving.ts";
 
 /** Formats a cell's value compactly. */
 export function valueText(value: HeldValue["value"]): string {

@@ -1,4 +1,4 @@
-import type { Admission } from "@receipts/formats/admission.ts";
+import type { Admission } from "@receipts/formats/solver/admission.ts";
 import { operationTable } from "../data/operation-table.ts";
 import type { AdmissionWords } from "../language/admission-words.ts";
 import { element, type Markup, type MarkupElement, mark } from "../markup/markup.ts";

@@ -1,4 +1,4 @@
-import { decodeAdmission } from "@receipts/formats/admission.ts";
+import { decodeAdmission } from "@receipts/formats/solver/admission.ts";
 import { admit, inspect, interleave, type Problem, verifyCertificate } from "yichus";
 import type {
   AdmitAnswer,

@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import path from "node:path";
-import { decodeManifest } from "@receipts/formats/manifest.ts";
+import { decodeManifest } from "@receipts/formats/engine/manifest.ts";
 import { expect, test } from "vitest";
 import { runLedgerCommand } from "./ledger-commands.ts";
 

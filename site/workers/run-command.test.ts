@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import type { CommandRequest } from "@receipts/command-line/run-over-files.ts";
-import { decodeManifest, type Run } from "@receipts/formats/manifest.ts";
+import { decodeManifest, type Run } from "@receipts/formats/engine/manifest.ts";
 import { describe, expect, test } from "vitest";
 import { runCommand } from "./run-command.ts";
 

@@ -1,5 +1,5 @@
-import type { InterleavingStep } from "@receipts/formats/interleaving.ts";
-import type { ScenarioDatabase } from "@receipts/formats/scenario.ts";
+import type { InterleavingStep } from "@receipts/formats/solver/interleaving.ts";
+import type { ScenarioDatabase } from "@receipts/formats/solver/scenario.ts";
 import type { ExecutedOnOne } from "evenly/schedules/one-connection.ts";
 import type { DatabaseProtocol } from "../islands/database/messages.ts";
 

@@ -1,4 +1,4 @@
-import type { Admission, AdmissionOperation } from "@receipts/formats/admission.ts";
+import type { Admission, AdmissionOperation } from "@receipts/formats/solver/admission.ts";
 import { figureText } from "../data/figure.ts";
 
 /** The most operations that a page lists. Larger batches also get totals by account. */

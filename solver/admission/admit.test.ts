@@ -1,10 +1,10 @@
+import { encodeWith } from "@receipts/formats/json/encode-with.ts";
 import {
   type Admission,
   anyAdmissionSchema,
   decodeAdmission,
-} from "@receipts/formats/admission.ts";
-import { replaySentence } from "@receipts/formats/admission-sentences.ts";
-import { encodeWith } from "@receipts/formats/encode-with.ts";
+} from "@receipts/formats/solver/admission.ts";
+import { replaySentence } from "@receipts/formats/solver/admission-sentences.ts";
 import { describe, expect, test } from "vitest";
 import { certify } from "../certificate/certificate.ts";
 import {

@@ -1,6 +1,6 @@
-import type { AdmissionInParts } from "@receipts/formats/admission-text.ts";
-import { withoutMark } from "@receipts/formats/byte-order-mark.ts";
-import { sha256OfText } from "@receipts/formats/digest.ts";
+import type { AdmissionInParts } from "@receipts/formats/solver/admission-text.ts";
+import { withoutMark } from "@receipts/formats/text/byte-order-mark.ts";
+import { sha256OfText } from "@receipts/formats/text/digest.ts";
 import { type CompileOptions, compile } from "../bosatsu/compile.ts";
 import { EvaluationLimit } from "../bosatsu/evaluate/limit.ts";
 import type { Source } from "../bosatsu/tree/source.ts";

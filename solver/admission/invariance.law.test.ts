@@ -1,5 +1,5 @@
-import type { Admission } from "@receipts/formats/admission.ts";
-import { encodeAdmission } from "@receipts/formats/admission-text.ts";
+import type { Admission } from "@receipts/formats/solver/admission.ts";
+import { encodeAdmission } from "@receipts/formats/solver/admission-text.ts";
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { assertLaw } from "../law.testing.ts";

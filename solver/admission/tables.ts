@@ -1,6 +1,6 @@
-import { compactText } from "@receipts/formats/compact.ts";
-import { sha256Hex } from "@receipts/formats/digest.ts";
+import { compactText } from "@receipts/formats/solver/compact.ts";
 import { savedText } from "@receipts/formats/tables/saved-text.ts";
+import { sha256Hex } from "@receipts/formats/text/digest.ts";
 import { programOf } from "../declared/program-of.ts";
 import { otherReader } from "./batch/other-batches.ts";
 import { givenStates } from "./state/given-state.ts";

@@ -1,4 +1,4 @@
-import { decodeAdmission } from "@receipts/formats/admission.ts";
+import { decodeAdmission } from "@receipts/formats/solver/admission.ts";
 import { expect, test } from "vitest";
 import { admitFiles, batchName, type Files } from "./cases/demo.testing.ts";
 

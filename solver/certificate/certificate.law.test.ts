@@ -1,4 +1,4 @@
-import type { Admission } from "@receipts/formats/admission.ts";
+import type { Admission } from "@receipts/formats/solver/admission.ts";
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { compiled, resultText } from "../admission/cases/demo.testing.ts";

@@ -1,5 +1,5 @@
-import { type Admission, anyAdmissionSchema } from "@receipts/formats/admission.ts";
-import { parsePlainJson } from "@receipts/formats/plain-json.ts";
+import { parsePlainJson } from "@receipts/formats/json/plain-json.ts";
+import { type Admission, anyAdmissionSchema } from "@receipts/formats/solver/admission.ts";
 import { type Check, type Claim, compare, Refuted } from "./claim.ts";
 import { checkComponents } from "./components.ts";
 import { checkDeferred } from "./deferred.ts";

@@ -1,4 +1,4 @@
-import type { AdmissionComponent } from "@receipts/formats/admission.ts";
+import type { AdmissionComponent } from "@receipts/formats/solver/admission.ts";
 import { type Check, such, Words, within } from "./claim.ts";
 import type { Ledger, Part } from "./ledger.ts";
 

@@ -1,4 +1,4 @@
-import type { AdmissionKey, AdmissionOperation } from "@receipts/formats/admission.ts";
+import type { AdmissionKey, AdmissionOperation } from "@receipts/formats/solver/admission.ts";
 import { type Check, such, Words } from "./claim.ts";
 import { brokenAtStart, checkInconclusive } from "./inconclusive.ts";
 import {

@@ -1,6 +1,6 @@
-import { type Admission, decodeAdmission } from "@receipts/formats/admission.ts";
-import { sentencesOf } from "@receipts/formats/admission-sentences.ts";
-import { compactSchema, compactText, expanded } from "@receipts/formats/compact.ts";
+import { type Admission, decodeAdmission } from "@receipts/formats/solver/admission.ts";
+import { sentencesOf } from "@receipts/formats/solver/admission-sentences.ts";
+import { compactSchema, compactText, expanded } from "@receipts/formats/solver/compact.ts";
 import { expect, test } from "vitest";
 import { demoFile as read } from "../admission/cases/demo.testing.ts";
 import { admit } from "../index.ts";

@@ -1,4 +1,8 @@
-import type { Admission, AdmissionOperation, BoundWhy } from "@receipts/formats/admission.ts";
+import type {
+  Admission,
+  AdmissionOperation,
+  BoundWhy,
+} from "@receipts/formats/solver/admission.ts";
 import { boundRefusals, fitsAtEnd } from "./deferred.ts";
 import { ledgerOf } from "./ledger.ts";
 import { rangeOf } from "./range.ts";

@@ -1,4 +1,4 @@
-import type { AdmissionOperation } from "@receipts/formats/admission.ts";
+import type { AdmissionOperation } from "@receipts/formats/solver/admission.ts";
 import { type Check, Words } from "./claim.ts";
 import { type Ledger, roomUnder, touchedBy } from "./ledger.ts";
 

@@ -1,4 +1,8 @@
-import type { Admission, AdmissionKey, AdmissionOperation } from "@receipts/formats/admission.ts";
+import type {
+  Admission,
+  AdmissionKey,
+  AdmissionOperation,
+} from "@receipts/formats/solver/admission.ts";
 import { type Check, such } from "./claim.ts";
 
 /** An operation with a verdict. */

@@ -1,4 +1,4 @@
-import type { Admission } from "@receipts/formats/admission.ts";
+import type { Admission } from "@receipts/formats/solver/admission.ts";
 import { Words, within } from "./claim.ts";
 import { type Decided, type Ledger, limitedSide, type Part } from "./ledger.ts";
 

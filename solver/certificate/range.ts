@@ -1,4 +1,4 @@
-import type { AdmissionKey, AdmittedIff } from "@receipts/formats/admission.ts";
+import type { AdmissionKey, AdmittedIff } from "@receipts/formats/solver/admission.ts";
 import {
   type Decided,
   type Ledger,

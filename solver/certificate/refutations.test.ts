@@ -1,4 +1,4 @@
-import { valueAt } from "@receipts/formats/json-pointer.ts";
+import { valueAt } from "@receipts/formats/json/json-pointer.ts";
 import { expect, test } from "vitest";
 import * as z from "zod";
 import { certify } from "./certificate.ts";

@@ -1,5 +1,5 @@
-import { anyAdmissionSchema } from "@receipts/formats/admission.ts";
-import { valueAt } from "@receipts/formats/json-pointer.ts";
+import { valueAt } from "@receipts/formats/json/json-pointer.ts";
+import { anyAdmissionSchema } from "@receipts/formats/solver/admission.ts";
 import { expect, test } from "vitest";
 import { type Certified, certify, certifyAdmission } from "./certificate.ts";
 import type { Claim } from "./claim.ts";

@@ -1,5 +1,5 @@
-import type { Admission, Drift } from "@receipts/formats/admission.ts";
-import { starvingAge } from "@receipts/formats/batch.ts";
+import type { Admission, Drift } from "@receipts/formats/solver/admission.ts";
+import { starvingAge } from "@receipts/formats/solver/batch.ts";
 import { type Check, such, Words, within } from "./claim.ts";
 import type { Ledger, Part } from "./ledger.ts";
 

@@ -1,4 +1,4 @@
-import { readPlainJson } from "@receipts/formats/plain-json.ts";
+import { readPlainJson } from "@receipts/formats/json/plain-json.ts";
 import * as z from "zod";
 
 const name = z

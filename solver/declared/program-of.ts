@@ -1,4 +1,4 @@
-import { sha256OfText } from "@receipts/formats/digest.ts";
+import { sha256OfText } from "@receipts/formats/text/digest.ts";
 import type { GivenFile } from "../admission/admit.ts";
 import type { Source } from "../bosatsu/tree/source.ts";
 import { readDeclaration } from "./declaration.ts";

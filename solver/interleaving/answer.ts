@@ -1,4 +1,4 @@
-import { encodeInterleaving, type Interleaving } from "@receipts/formats/interleaving.ts";
+import { encodeInterleaving, type Interleaving } from "@receipts/formats/solver/interleaving.ts";
 import { EvaluationLimit } from "../bosatsu/evaluate/limit.ts";
 import type { Diagnostic } from "../program/diagnostics.ts";
 import { findingsOf, tooLarge } from "../program/findings.ts";

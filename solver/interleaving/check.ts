@@ -1,5 +1,5 @@
-import { sha256OfText } from "@receipts/formats/digest.ts";
-import type { Interleaving } from "@receipts/formats/interleaving.ts";
+import type { Interleaving } from "@receipts/formats/solver/interleaving.ts";
+import { sha256OfText } from "@receipts/formats/text/digest.ts";
 import { type Compilation, type CompileOptions, compile } from "../bosatsu/compile.ts";
 import type { MeterOptions } from "../bosatsu/evaluate/meter.ts";
 import type { Problem } from "../bosatsu/tree/problem.ts";

@@ -1,4 +1,4 @@
-import { type ExactJson, isJsonArray, readExactJson } from "@receipts/formats/exact-json.ts";
+import { type ExactJson, isJsonArray, readExactJson } from "@receipts/formats/json/exact-json.ts";
 import type { Source } from "../bosatsu/tree/source.ts";
 import { type FaultError, sourcesFault } from "../program/fault.ts";
 import type { Model } from "./program/model.ts";

@@ -1,4 +1,4 @@
-import type { HeldValue, InterleavingStep } from "@receipts/formats/interleaving.ts";
+import type { HeldValue, InterleavingStep } from "@receipts/formats/solver/interleaving.ts";
 import { blocked } from "../orders/interleavings.ts";
 import { heldValues, type Model } from "./program/model.ts";
 import { ended } from "./program/unfold.ts";

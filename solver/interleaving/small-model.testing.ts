@@ -1,4 +1,4 @@
-import { decodeInterleaving, type Interleaving } from "@receipts/formats/interleaving.ts";
+import { decodeInterleaving, type Interleaving } from "@receipts/formats/solver/interleaving.ts";
 import type { Source } from "../bosatsu/tree/source.ts";
 import { boundDefault } from "../limits.ts";
 import { answerInquiry, type InterleavingAnswer } from "./answer.ts";

@@ -1,6 +1,6 @@
-import { type ExactJson, readExactJson } from "@receipts/formats/exact-json.ts";
+import { type ExactJson, readExactJson } from "@receipts/formats/json/exact-json.ts";
+import { wholeDigits } from "@receipts/formats/json/whole-number.ts";
 import { plainNumber } from "@receipts/formats/tables/plain-number.ts";
-import { wholeDigits } from "@receipts/formats/whole-number.ts";
 import { type Shape, shapeOf, type ValueTypes } from "../bosatsu/evaluate/value-types.ts";
 import type { Type } from "../bosatsu/tree/type.ts";
 

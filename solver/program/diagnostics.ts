@@ -1,5 +1,5 @@
-import { withoutMark } from "@receipts/formats/byte-order-mark.ts";
-import { regionOfPointer } from "@receipts/formats/json-place.ts";
+import { regionOfPointer } from "@receipts/formats/json/json-place.ts";
+import { withoutMark } from "@receipts/formats/text/byte-order-mark.ts";
 import { render, wordsOf } from "../bosatsu/report/render.ts";
 import { isLint, type Problem } from "../bosatsu/tree/problem.ts";
 import { positionAt, type Region, type Source } from "../bosatsu/tree/source.ts";

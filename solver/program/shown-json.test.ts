@@ -1,4 +1,4 @@
-import { type ExactJson, isJsonArray, readExactJson } from "@receipts/formats/exact-json.ts";
+import { type ExactJson, isJsonArray, readExactJson } from "@receipts/formats/json/exact-json.ts";
 import { expect, test } from "vitest";
 import { valueJson } from "../bosatsu/evaluate/value-json.ts";
 import { run } from "../bosatsu/run.testing.ts";

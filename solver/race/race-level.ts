@@ -1,4 +1,4 @@
-import type { RaceEnd, RaceLevel } from "@receipts/formats/race.ts";
+import type { RaceEnd, RaceLevel } from "@receipts/formats/solver/race.ts";
 import { exploreClasses } from "./explore/classes.ts";
 import { exploreEach } from "./explore/each-order.ts";
 import type { Explored, Run } from "./explore/graph.ts";

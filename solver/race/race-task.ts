@@ -1,5 +1,10 @@
 import { createHash } from "node:crypto";
-import { decodeRace, encodeRace, type Race, type RaceLevel } from "@receipts/formats/race.ts";
+import {
+  decodeRace,
+  encodeRace,
+  type Race,
+  type RaceLevel,
+} from "@receipts/formats/solver/race.ts";
 import { decodeText } from "./file/decode.ts";
 import { parseRaceFile } from "./file/parse-file.ts";
 import type { RaceFile } from "./file/race-file.ts";

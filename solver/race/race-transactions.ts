@@ -1,4 +1,4 @@
-import type { Race, RaceLevel } from "@receipts/formats/race.ts";
+import type { Race, RaceLevel } from "@receipts/formats/solver/race.ts";
 import type { Varying } from "./explore/varying.ts";
 import { fillMarks } from "./file/marks.ts";
 import { callOf, type Read } from "./file/program.ts";

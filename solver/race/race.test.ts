@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
-import { encodeRace, type Race, type RaceLevel } from "@receipts/formats/race.ts";
-import { isBroken } from "@receipts/formats/race-walk.ts";
+import { encodeRace, type Race, type RaceLevel } from "@receipts/formats/solver/race.ts";
+import { isBroken } from "@receipts/formats/solver/race-walk.ts";
 import { findInstallations } from "@receipts/postgres/installations.ts";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { parseRaceFile } from "./file/parse-file.ts";

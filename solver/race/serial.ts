@@ -1,4 +1,4 @@
-import type { RaceAnswer, RaceLevel } from "@receipts/formats/race.ts";
+import type { RaceAnswer, RaceLevel } from "@receipts/formats/solver/race.ts";
 import { compareTurns, type Varying } from "./explore/varying.ts";
 import type { Judge } from "./race-level.ts";
 import { answerOf, committedOf, type Reading } from "./result/committed.ts";

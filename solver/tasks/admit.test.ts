@@ -1,7 +1,7 @@
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { decodeAdmission } from "@receipts/formats/admission.ts";
+import { decodeAdmission } from "@receipts/formats/solver/admission.ts";
 import { afterAll, beforeEach, expect, test } from "vitest";
 import { certify } from "../certificate/certificate.ts";
 import { admit } from "../index.ts";

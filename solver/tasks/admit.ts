@@ -1,5 +1,5 @@
 import type { Files, World } from "@receipts/command-line/world.ts";
-import { type AdmissionInParts, admissionText } from "@receipts/formats/admission-text.ts";
+import { type AdmissionInParts, admissionText } from "@receipts/formats/solver/admission-text.ts";
 import type { GivenFile, Submission } from "../admission/admit.ts";
 import { admit } from "../admission/admit.ts";
 import type { Mode } from "../admission/decide/decide.ts";
@@ -137,6 +137,6 @@ async function withDeclared(
 
 async function readCarried(files: Files, path: string): Promise<ReadText> {
   if (files.kind(path) !== undefined) return readText(files, path);
-  const { encodeDeferred } = await import("@receipts/formats/deferred.ts");
+  const { encodeDeferred } = await import("@receipts/formats/solver/deferred.ts");
   return { ok: true, source: { path: path.replaceAll("\\", "/"), text: encodeDeferred([]) } };
 }

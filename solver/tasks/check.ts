@@ -1,5 +1,5 @@
 import type { World } from "@receipts/command-line/world.ts";
-import { canonicalText } from "@receipts/formats/canonical-json.ts";
+import { canonicalText } from "@receipts/formats/json/canonical-json.ts";
 import { type Compilation, compile } from "../bosatsu/compile.ts";
 import { diagnosticsOf, textOf } from "../bosatsu/inspect/diagnostics.ts";
 import { render } from "../bosatsu/report/render.ts";

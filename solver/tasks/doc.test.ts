@@ -1,4 +1,4 @@
-import { referenceSchema } from "@receipts/formats/reference.ts";
+import { referenceSchema } from "@receipts/formats/solver/reference.ts";
 import { expect, test } from "vitest";
 import { yichusOver } from "./yichus.testing.ts";
 

@@ -1,5 +1,5 @@
 import type { World } from "@receipts/command-line/world.ts";
-import { encodeReference } from "@receipts/formats/reference.ts";
+import { encodeReference } from "@receipts/formats/solver/reference.ts";
 import { compile } from "../bosatsu/compile.ts";
 import { libraryNames, librarySource } from "../bosatsu/library-selection.ts";
 import { type Reference, referenceOf, referenceText } from "../bosatsu/reference/reference.ts";

@@ -1,12 +1,12 @@
 import { CannotRun, type World } from "@receipts/command-line/world.ts";
+import { readPlainJson } from "@receipts/formats/json/plain-json.ts";
 import {
   type Admission,
   type AdmissionOperation,
   anyAdmissionSchema,
-} from "@receipts/formats/admission.ts";
-import { sentencesOf } from "@receipts/formats/admission-sentences.ts";
-import { compactSchema, expanded } from "@receipts/formats/compact.ts";
-import { readPlainJson } from "@receipts/formats/plain-json.ts";
+} from "@receipts/formats/solver/admission.ts";
+import { sentencesOf } from "@receipts/formats/solver/admission-sentences.ts";
+import { compactSchema, expanded } from "@receipts/formats/solver/compact.ts";
 import { nearNames } from "../bosatsu/resolve/near-names.ts";
 import { explained } from "../certificate/explained.ts";
 import { readText } from "./sources.ts";

@@ -1,5 +1,5 @@
 import type { World } from "@receipts/command-line/world.ts";
-import { driftSentence } from "@receipts/formats/admission-sentences.ts";
+import { driftSentence } from "@receipts/formats/solver/admission-sentences.ts";
 import { type Hunted, hunt } from "../admission/hunt/hunt.ts";
 import { searchBoundDefault } from "../limits.ts";
 import { reportFaults } from "./refusal.ts";

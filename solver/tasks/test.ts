@@ -1,6 +1,6 @@
 import type { World } from "@receipts/command-line/world.ts";
-import { canonicalText } from "@receipts/formats/canonical-json.ts";
-import { encodeTests } from "@receipts/formats/tests.ts";
+import { canonicalText } from "@receipts/formats/json/canonical-json.ts";
+import { encodeTests } from "@receipts/formats/solver/tests.ts";
 import { type Compilation, compile } from "../bosatsu/compile.ts";
 import { libraryExternals } from "../bosatsu/evaluate/externals.ts";
 import {

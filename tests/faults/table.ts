@@ -1,4 +1,4 @@
-import type { FaultCounts } from "@receipts/formats/hard-use.ts";
+import type { FaultCounts } from "@receipts/formats/site/hard-use.ts";
 import type { Wrong } from "../../ledger/testing/judge.ts";
 import { FAULTS } from "./all.ts";
 import type { Outcome } from "./run.ts";

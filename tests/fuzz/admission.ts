@@ -1,6 +1,6 @@
 import { memoryFiles } from "@receipts/command-line/memory-files.ts";
-import { decodeBatch } from "@receipts/formats/batch.ts";
-import { decodeDeferred } from "@receipts/formats/deferred.ts";
+import { decodeBatch } from "@receipts/formats/solver/batch.ts";
+import { decodeDeferred } from "@receipts/formats/solver/deferred.ts";
 import { certify } from "../../solver/certificate/certificate.ts";
 import { admit } from "../../solver/index.ts";
 import { verifyCertificate } from "../../solver/tasks/verify-certificate.ts";

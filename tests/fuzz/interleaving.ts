@@ -1,4 +1,4 @@
-import { decodeInterleaving } from "@receipts/formats/interleaving.ts";
+import { decodeInterleaving } from "@receipts/formats/solver/interleaving.ts";
 import { interleave } from "../../solver/index.ts";
 import { nearly } from "./mutate.ts";
 import { must, type Subject, type Verdict } from "./subject.ts";

@@ -1,4 +1,4 @@
-import { encodeEvents } from "@receipts/formats/events.ts";
+import { encodeEvents } from "@receipts/formats/ledger/events.ts";
 import { decodeEvents } from "../../ledger/delivery/decode-events.ts";
 import { importSplitwise } from "../../ledger/exchange/splitwise.ts";
 import { importWords } from "../../ledger/report/import-words.ts";

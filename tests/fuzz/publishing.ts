@@ -1,5 +1,5 @@
 import path from "node:path";
-import { decodeManifest } from "@receipts/formats/manifest.ts";
+import { decodeManifest } from "@receipts/formats/engine/manifest.ts";
 import { audit, sha256Of } from "receipts/audit/audit.mjs";
 import { ZodError } from "zod";
 import { stepIn } from "../../site/islands/interleaving/step-address.ts";

@@ -1,5 +1,5 @@
 import path from "node:path";
-import type { Run } from "@receipts/formats/manifest.ts";
+import type { Run } from "@receipts/formats/engine/manifest.ts";
 import type { Environment } from "../requirements.ts";
 import { hasBubblewrap, sandbox } from "./bubblewrap.ts";
 import { systemLocale } from "./locales.ts";

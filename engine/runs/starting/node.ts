@@ -1,5 +1,5 @@
 import { fileURLToPath } from "node:url";
-import type { Run } from "@receipts/formats/manifest.ts";
+import type { Run } from "@receipts/formats/engine/manifest.ts";
 import type { Launch, Place } from "./launch.ts";
 import type { NodeProgram } from "./program.ts";
 

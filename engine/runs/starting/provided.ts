@@ -1,6 +1,6 @@
 import { readFileSync, realpathSync } from "node:fs";
 import path from "node:path";
-import type { Run } from "@receipts/formats/manifest.ts";
+import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { sha256 } from "../differences.ts";
 import { noRequirements, type Requirements, Unavailable } from "../requirements.ts";
 import { checkTools } from "../tools.ts";

@@ -1,5 +1,5 @@
 import { settings } from "virtual:receipts/settings";
-import { type Run, titleOf } from "@receipts/formats/manifest.ts";
+import { type Run, titleOf } from "@receipts/formats/engine/manifest.ts";
 import type { SiteLanguage } from "../integration/settings.ts";
 import type { Words } from "../language/english.ts";
 import { builtInWords } from "../language/words.ts";

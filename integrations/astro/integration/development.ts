@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import path from "node:path";
-import { decodeManifest } from "@receipts/formats/manifest.ts";
+import { decodeManifest } from "@receipts/formats/engine/manifest.ts";
 import type { AstroIntegrationLogger } from "astro";
 import { refresh } from "receipts";
 import { root } from "receipts/project.ts";

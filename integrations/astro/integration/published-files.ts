@@ -1,6 +1,6 @@
 import { createReadStream, existsSync, readFileSync } from "node:fs";
 import path from "node:path";
-import { decodeManifest, type Run } from "@receipts/formats/manifest.ts";
+import { decodeManifest, type Run } from "@receipts/formats/engine/manifest.ts";
 import type { Plugin } from "vite";
 import type { Settings } from "./settings.ts";
 

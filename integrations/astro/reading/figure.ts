@@ -1,4 +1,4 @@
-import { valueAt } from "@receipts/formats/json-pointer.ts";
+import { valueAt } from "@receipts/formats/json/json-pointer.ts";
 import { resultValue, tableOf } from "receipts/results/result-value.ts";
 
 /** The place of a value in a result. */

@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import { decodeManifest } from "@receipts/formats/manifest.ts";
+import { decodeManifest } from "@receipts/formats/engine/manifest.ts";
 import { expect, test } from "vitest";
 import { isJson, isPicture, isTable } from "./media.ts";
 import { pictureSize } from "./picture-size.ts";

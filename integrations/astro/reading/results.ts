@@ -1,5 +1,5 @@
-import { sha256Hex } from "@receipts/formats/digest.ts";
-import type { Product, Run } from "@receipts/formats/manifest.ts";
+import type { Product, Run } from "@receipts/formats/engine/manifest.ts";
+import { sha256Hex } from "@receipts/formats/text/digest.ts";
 import { fault } from "./fault.ts";
 
 /** Returns the bytes of a file by its path from the project's top folder; undefined when there is none. */

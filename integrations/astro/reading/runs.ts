@@ -1,5 +1,5 @@
-import { decodeManifest, type Run, type Verdict } from "@receipts/formats/manifest.ts";
-import { type Finding, rerunReportSchema } from "@receipts/formats/rerun-report.ts";
+import { decodeManifest, type Run, type Verdict } from "@receipts/formats/engine/manifest.ts";
+import { type Finding, rerunReportSchema } from "@receipts/formats/engine/rerun-report.ts";
 import { fault } from "./fault.ts";
 
 /** A row of the manifest, with its verdict from the rerun before this build. */

@@ -1,4 +1,4 @@
-import { sha256OfText } from "@receipts/formats/digest.ts";
+import { sha256OfText } from "@receipts/formats/text/digest.ts";
 import { forgeWords } from "../../language/forge-words.ts";
 import { digitsOf, lightOf } from "../../views/fingerprint.ts";
 import { defineWidget, pageLanguage, partOf } from "../widget/define.ts";

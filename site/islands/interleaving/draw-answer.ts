@@ -1,14 +1,14 @@
 import {
   decodeExecutedSchedules,
   type ExecutedSchedules,
-} from "@receipts/formats/executed-schedules.ts";
+} from "@receipts/formats/ledger/executed-schedules.ts";
 import {
   decodeInterleaving,
   type Interleaving,
   type InterleavingSchedule,
-} from "@receipts/formats/interleaving.ts";
-import { secondConnection } from "@receipts/formats/open-transactions.ts";
-import { databaseOf } from "@receipts/formats/scenario.ts";
+} from "@receipts/formats/solver/interleaving.ts";
+import { secondConnection } from "@receipts/formats/solver/open-transactions.ts";
+import { databaseOf } from "@receipts/formats/solver/scenario.ts";
 import type { InterleaveHereWords } from "../../language/interleave-here-words.ts";
 import { type InterleavingWords, interleavingWords } from "../../language/interleaving-words.ts";
 import { element as markup } from "../../markup/markup.ts";

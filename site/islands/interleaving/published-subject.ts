@@ -1,6 +1,6 @@
-import { decodeExecutedSchedules } from "@receipts/formats/executed-schedules.ts";
-import { decodeInterleaving } from "@receipts/formats/interleaving.ts";
-import { databaseOf } from "@receipts/formats/scenario.ts";
+import { decodeExecutedSchedules } from "@receipts/formats/ledger/executed-schedules.ts";
+import { decodeInterleaving } from "@receipts/formats/solver/interleaving.ts";
+import { databaseOf } from "@receipts/formats/solver/scenario.ts";
 import { fetchText } from "../widget/load.ts";
 import type { TabPlan } from "./schedule-in-tab.ts";
 import type { TabSubject } from "./tab-panel.ts";

@@ -1,4 +1,4 @@
-import { sha256OfText } from "@receipts/formats/digest.ts";
+import { sha256OfText } from "@receipts/formats/text/digest.ts";
 import type { RerunTools } from "../rerun/rerun.ts";
 import type { RerunPlan } from "../rerun/rerun-plan.ts";
 import { runInWorker } from "../rerun/run-in-worker.ts";

@@ -1,7 +1,7 @@
 import { databaseFiles } from "receipts:database-files";
-import type { ExecutedSchedules } from "@receipts/formats/executed-schedules.ts";
-import type { Interleaving, InterleavingSchedule } from "@receipts/formats/interleaving.ts";
-import type { ScenarioDatabase } from "@receipts/formats/scenario.ts";
+import type { ExecutedSchedules } from "@receipts/formats/ledger/executed-schedules.ts";
+import type { Interleaving, InterleavingSchedule } from "@receipts/formats/solver/interleaving.ts";
+import type { ScenarioDatabase } from "@receipts/formats/solver/scenario.ts";
 import { interleavingWords } from "../../language/interleaving-words.ts";
 import type { HandlerPlace } from "../../views/schedule.ts";
 import { openPanel } from "../database/open-panel.ts";

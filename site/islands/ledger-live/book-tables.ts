@@ -1,4 +1,4 @@
-import type { Book, BookGroup } from "@receipts/formats/book.ts";
+import type { Book, BookGroup } from "@receipts/formats/ledger/book.ts";
 import { element, type Markup } from "../../markup/markup.ts";
 import { journalTable } from "../../views/journal-table.ts";
 import { amountText } from "../../views/ledger-text.ts";

@@ -1,4 +1,4 @@
-import { firstEventsSchema } from "@receipts/formats/events.ts";
+import { firstEventsSchema } from "@receipts/formats/ledger/events.ts";
 import { expect, test } from "vitest";
 import { decodeActions } from "./actions.ts";
 import { type ExpenseDraft, eventsText, minorOf, newId, parseExpense } from "./events.ts";

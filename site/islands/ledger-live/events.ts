@@ -1,5 +1,5 @@
-import type { Book } from "@receipts/formats/book.ts";
-import type { Split } from "@receipts/formats/events.ts";
+import type { Book } from "@receipts/formats/ledger/book.ts";
+import type { Split } from "@receipts/formats/ledger/events.ts";
 
 /** One member's row of the form. The meaning of `part` depends on the split mode. */
 export type MemberEntry = {

@@ -1,6 +1,6 @@
-import type { BookGroup } from "@receipts/formats/book.ts";
-import type { Split } from "@receipts/formats/events.ts";
-import { decimalText } from "@receipts/formats/minor.ts";
+import type { BookGroup } from "@receipts/formats/ledger/book.ts";
+import type { Split } from "@receipts/formats/ledger/events.ts";
+import { decimalText } from "@receipts/formats/ledger/minor.ts";
 import { columnHead, rowHead, table } from "../../views/table.ts";
 import { partOf } from "../widget/define.ts";
 import { button, buttonRow, element, fill, verdictLine } from "../widget/elements.ts";

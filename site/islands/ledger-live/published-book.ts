@@ -1,4 +1,4 @@
-import { decodeBook } from "@receipts/formats/book.ts";
+import { decodeBook } from "@receipts/formats/ledger/book.ts";
 import { element } from "../widget/elements.ts";
 import { balanceTable, linkedJournals } from "./book-tables.ts";
 import { scroller, tablePart } from "./layout.ts";

@@ -1,4 +1,4 @@
-import type { DeepFindings, Verification } from "@receipts/formats/verification.ts";
+import type { DeepFindings, Verification } from "@receipts/formats/ledger/verification.ts";
 
 /** The name of a check in a verification report. */
 type Check = keyof Omit<Verification, "schema" | "deep" | "scanned"> | keyof DeepFindings;

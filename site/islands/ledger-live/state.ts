@@ -1,4 +1,4 @@
-import type { BookGroup, BookJournal } from "@receipts/formats/book.ts";
+import type { BookGroup, BookJournal } from "@receipts/formats/ledger/book.ts";
 import type { Attributes } from "../../markup/markup.ts";
 import type { LedgerAnswers } from "../../workers/live-ledger.messages.ts";
 import { pageLanguage } from "../widget/define.ts";

@@ -1,5 +1,5 @@
-import type { BookJournal } from "@receipts/formats/book.ts";
-import type { JournalKind } from "@receipts/formats/ledger-values.ts";
+import type { BookJournal } from "@receipts/formats/ledger/book.ts";
+import type { JournalKind } from "@receipts/formats/ledger/ledger-values.ts";
 import { mark } from "../../markup/markup.ts";
 import { type Content, element, line } from "../widget/elements.ts";
 import { answerLines, sqlBox } from "./answers.ts";

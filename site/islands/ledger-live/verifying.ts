@@ -1,4 +1,4 @@
-import { findingCount, type Verification } from "@receipts/formats/verification.ts";
+import { findingCount, type Verification } from "@receipts/formats/ledger/verification.ts";
 import { type CheckedRow, checkedRows } from "../../data/verification-rows.ts";
 import { amountText, memberName } from "../../views/ledger-text.ts";
 import { element, line, verdictLine } from "../widget/elements.ts";

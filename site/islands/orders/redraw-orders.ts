@@ -1,4 +1,4 @@
-import { decodeRace } from "@receipts/formats/race.ts";
+import { decodeRace } from "@receipts/formats/solver/race.ts";
 import { orderWords } from "../../language/order-words.ts";
 import {
   clearestIndex,

@@ -1,5 +1,5 @@
-import { sha256Hex } from "@receipts/formats/digest.ts";
-import { type JsonDifference, jsonDifferences } from "@receipts/formats/json-difference.ts";
+import { type JsonDifference, jsonDifferences } from "@receipts/formats/json/json-difference.ts";
+import { sha256Hex } from "@receipts/formats/text/digest.ts";
 
 /** How one file of a rerun compares with the published file. */
 export type Comparison =

@@ -1,5 +1,5 @@
 import type { Finished } from "@receipts/command-line/run-over-files.ts";
-import { sha256Hex } from "@receipts/formats/digest.ts";
+import { sha256Hex } from "@receipts/formats/text/digest.ts";
 import { type Failure, failureOf, messageOf } from "../widget/failure.ts";
 import { fetchBytes } from "../widget/load.ts";
 import { type Comparison, compareBytes } from "./compare-bytes.ts";

@@ -1,4 +1,4 @@
-import { jsonDifferences } from "@receipts/formats/json-difference.ts";
+import { jsonDifferences } from "@receipts/formats/json/json-difference.ts";
 import { workbenchWords } from "../../language/workbench-words.ts";
 import { type Markup, mark } from "../../markup/markup.ts";
 import { compareBytes } from "../rerun/compare-bytes.ts";

@@ -1,4 +1,4 @@
-import type { Admission } from "@receipts/formats/admission.ts";
+import type { Admission } from "@receipts/formats/solver/admission.ts";
 
 /** An account with its balance before the batch, and the limits that hold at every moment. */
 export type Account = {

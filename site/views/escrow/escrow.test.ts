@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { admissionSchema } from "@receipts/formats/admission.ts";
+import { admissionSchema } from "@receipts/formats/solver/admission.ts";
 import { describe, expect, test } from "vitest";
 import { admit } from "yichus";
 import { languages } from "../../language/language.ts";

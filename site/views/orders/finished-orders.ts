@@ -1,5 +1,5 @@
-import type { Race } from "@receipts/formats/race.ts";
-import { isBroken, turnsAt, type WalkedTurn } from "@receipts/formats/race-walk.ts";
+import type { Race } from "@receipts/formats/solver/race.ts";
+import { isBroken, turnsAt, type WalkedTurn } from "@receipts/formats/solver/race-walk.ts";
 
 /** A statement that came to its end. */
 export type FinishedStep = WalkedTurn & {

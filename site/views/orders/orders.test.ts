@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { decodeRace } from "@receipts/formats/race.ts";
+import { decodeRace } from "@receipts/formats/solver/race.ts";
 import { describe, expect, test } from "vitest";
 import { languages } from "../../language/language.ts";
 import { htmlOf } from "../../markup/html.ts";

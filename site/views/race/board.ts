@@ -1,4 +1,4 @@
-import { committedTables } from "@receipts/formats/race-walk.ts";
+import { committedTables } from "@receipts/formats/solver/race-walk.ts";
 import { element, type Markup } from "../../markup/markup.ts";
 import {
   type Box,

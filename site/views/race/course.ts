@@ -1,9 +1,9 @@
-import type { RaceAnswer, RaceStatement, RaceValue } from "@receipts/formats/race.ts";
+import type { RaceAnswer, RaceStatement, RaceValue } from "@receipts/formats/solver/race.ts";
 import {
   type CommittedTable,
   committedTables,
   type WalkedTurn,
-} from "@receipts/formats/race-walk.ts";
+} from "@receipts/formats/solver/race-walk.ts";
 import type { Watched } from "../../language/race-stories.ts";
 import type { StatementWords } from "../../language/race-words.ts";
 import { leftAt, type Moment, type ShownRace } from "./shown-race.ts";

@@ -1,4 +1,4 @@
-import type { RaceAnswer, RaceStatement, RaceValue } from "@receipts/formats/race.ts";
+import type { RaceAnswer, RaceStatement, RaceValue } from "@receipts/formats/solver/race.ts";
 import { element, type Markup } from "../../markup/markup.ts";
 import type { Moment } from "./shown-race.ts";
 

@@ -1,5 +1,5 @@
-import type { Race } from "@receipts/formats/race.ts";
-import { type OrdersLeft, turnsAt, type WalkedTurn } from "@receipts/formats/race-walk.ts";
+import type { Race } from "@receipts/formats/solver/race.ts";
+import { type OrdersLeft, turnsAt, type WalkedTurn } from "@receipts/formats/solver/race-walk.ts";
 
 /** The index of the transaction that moves in each turn. */
 export type Choices = readonly number[];

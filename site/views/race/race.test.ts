@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from "node:fs";
-import { decodeRace, type Race } from "@receipts/formats/race.ts";
-import { turnsAt } from "@receipts/formats/race-walk.ts";
+import { decodeRace, type Race } from "@receipts/formats/solver/race.ts";
+import { turnsAt } from "@receipts/formats/solver/race-walk.ts";
 import { describe, expect, test } from "vitest";
 import { languages } from "../../language/language.ts";
 import { htmlOf } from "../../markup/html.ts";
@@ -9,7 +9,7 @@ import { type Choices, turnsOf } from "./orders.ts";
 import { racePart, racePartNames } from "./race-parts.ts";
 import { clearestOrder, type Moment, momentOf, shownRace } from "./shown-race.ts";
 
-const folder = new URL("../../../lib/formats/golden/races/", import.meta.url);
+const folder = new URL("../../../lib/formats/solver/golden/races/", import.meta.url);
 const races = readdirSync(folder).map((file) => ({
   run: `race/${file.replace(".json", "")}`,
   race: decodeRace(readFileSync(new URL(file, folder), "utf8")),

@@ -1,10 +1,10 @@
-import type { Race } from "@receipts/formats/race.ts";
+import type { Race } from "@receipts/formats/solver/race.ts";
 import {
   type OrdersLeft,
   ordersLeft,
   turnsAt,
   type WalkedTurn,
-} from "@receipts/formats/race-walk.ts";
+} from "@receipts/formats/solver/race-walk.ts";
 import type { Language } from "../../language/language.ts";
 import { type RaceStory, raceStory, type Watched } from "../../language/race-stories.ts";
 import { type RaceWords, raceWords } from "../../language/race-words.ts";

@@ -1,5 +1,5 @@
-import type { Race } from "@receipts/formats/race.ts";
-import { isBroken } from "@receipts/formats/race-walk.ts";
+import type { Race } from "@receipts/formats/solver/race.ts";
+import { isBroken } from "@receipts/formats/solver/race-walk.ts";
 import { element, type Markup } from "../../markup/markup.ts";
 import type { Use } from "./board.ts";
 import type { Choices } from "./orders.ts";

@@ -1,7 +1,7 @@
-import type { BatchProblem } from "@receipts/formats/batch.ts";
-import { readBatch } from "@receipts/formats/batch.ts";
-import { withoutMark } from "@receipts/formats/byte-order-mark.ts";
-import { readExactJson } from "@receipts/formats/exact-json.ts";
+import { readExactJson } from "@receipts/formats/json/exact-json.ts";
+import type { BatchProblem } from "@receipts/formats/solver/batch.ts";
+import { readBatch } from "@receipts/formats/solver/batch.ts";
+import { withoutMark } from "@receipts/formats/text/byte-order-mark.ts";
 import type { Source } from "../../bosatsu/tree/source.ts";
 import { sourcesFault } from "../../program/fault.ts";
 import type { Program } from "../program/program.ts";

@@ -1,4 +1,4 @@
-import type { ExactJson } from "@receipts/formats/exact-json.ts";
+import type { ExactJson } from "@receipts/formats/json/exact-json.ts";
 import { eachRow } from "@receipts/formats/tables/each-row.ts";
 import { findHeading } from "@receipts/formats/tables/find-table.ts";
 import { type ValueTypes, type Variant, valueTypes } from "../../bosatsu/evaluate/value-types.ts";

@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { encodeAdmission } from "@receipts/formats/admission-text.ts";
+import { encodeAdmission } from "@receipts/formats/solver/admission-text.ts";
 import { compile } from "../../bosatsu/compile.ts";
 import type { Source } from "../../bosatsu/tree/source.ts";
 import type { AdmitOptions } from "../admit.ts";

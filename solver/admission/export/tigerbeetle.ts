@@ -1,4 +1,4 @@
-import { canonicalText } from "@receipts/formats/canonical-json.ts";
+import { canonicalText } from "@receipts/formats/json/canonical-json.ts";
 import { add, type Int, subtract } from "../../bosatsu/evaluate/int.ts";
 import { sourcesFault } from "../../program/fault.ts";
 import type { KeyState, Operation, Question } from "../decide/question.ts";

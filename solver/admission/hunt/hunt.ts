@@ -1,5 +1,5 @@
-import type { Drift } from "@receipts/formats/admission.ts";
-import { type ExactJson, exactJsonText } from "@receipts/formats/exact-json.ts";
+import { type ExactJson, exactJsonText } from "@receipts/formats/json/exact-json.ts";
+import type { Drift } from "@receipts/formats/solver/admission.ts";
 import { subtract, toBigInt } from "../../bosatsu/evaluate/int.ts";
 import { type ValueTypes, valueTypes } from "../../bosatsu/evaluate/value-types.ts";
 import { type KeyState, sizeOf } from "../decide/question.ts";

@@ -1,4 +1,4 @@
-import type { ExactJson } from "@receipts/formats/exact-json.ts";
+import type { ExactJson } from "@receipts/formats/json/exact-json.ts";
 import { shapeOf, type ValueTypes, type Variant } from "../../bosatsu/evaluate/value-types.ts";
 import type { Type } from "../../bosatsu/tree/type.ts";
 

@@ -1,4 +1,4 @@
-import { type ExactJson, isJsonArray } from "@receipts/formats/exact-json.ts";
+import { type ExactJson, isJsonArray } from "@receipts/formats/json/exact-json.ts";
 
 /** Yields simpler values, simplest first. `texts` lists the preferred strings. */
 export function* simpler(json: ExactJson, texts: readonly string[]): Generator<ExactJson> {

@@ -1,4 +1,4 @@
-import type { ExactJson } from "@receipts/formats/exact-json.ts";
+import type { ExactJson } from "@receipts/formats/json/exact-json.ts";
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { valueFromJson } from "../../bosatsu/evaluate/value-from-json.ts";

@@ -1,6 +1,10 @@
-import type { AdmissionOperation } from "@receipts/formats/admission.ts";
-import { type BatchOperation, type BatchProblem, readBatch } from "@receipts/formats/batch.ts";
-import type { Deferred } from "@receipts/formats/deferred.ts";
+import type { AdmissionOperation } from "@receipts/formats/solver/admission.ts";
+import {
+  type BatchOperation,
+  type BatchProblem,
+  readBatch,
+} from "@receipts/formats/solver/batch.ts";
+import type { Deferred } from "@receipts/formats/solver/deferred.ts";
 import { valueFromJson } from "../../bosatsu/evaluate/value-from-json.ts";
 import { type ValueTypes, valueTypes } from "../../bosatsu/evaluate/value-types.ts";
 import { type Fault, FaultError, questionFault, sourcesFault } from "../../program/fault.ts";

@@ -1,4 +1,4 @@
-import type { AdmissionKey } from "@receipts/formats/admission.ts";
+import type { AdmissionKey } from "@receipts/formats/solver/admission.ts";
 import { add, subtract } from "../../bosatsu/evaluate/int.ts";
 import { heldOn } from "../decide/escrow.ts";
 import type { Holder, Holders } from "../decide/holders.ts";

@@ -1,4 +1,8 @@
-import type { AdmissionOperation, BoundWhy, PropertyWhy } from "@receipts/formats/admission.ts";
+import type {
+  AdmissionOperation,
+  BoundWhy,
+  PropertyWhy,
+} from "@receipts/formats/solver/admission.ts";
 import { type BoundRefusal, explainer, type Refusal } from "../decide/explain.ts";
 import { type Fewest, type Holders, namedMax } from "../decide/holders.ts";
 import type { Question, Reason } from "../decide/question.ts";

@@ -1,5 +1,9 @@
-import { type Admission, anyAdmissionSchema, type BoundWhy } from "@receipts/formats/admission.ts";
-import { encodeWith } from "@receipts/formats/encode-with.ts";
+import { encodeWith } from "@receipts/formats/json/encode-with.ts";
+import {
+  type Admission,
+  anyAdmissionSchema,
+  type BoundWhy,
+} from "@receipts/formats/solver/admission.ts";
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { assertLaw } from "../../law.testing.ts";

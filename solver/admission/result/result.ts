@@ -2,9 +2,9 @@ import type {
   Admission,
   AdmissionComponent,
   AdmissionReplay,
-} from "@receipts/formats/admission.ts";
-import type { AdmissionInParts } from "@receipts/formats/admission-text.ts";
-import { starvingAge } from "@receipts/formats/batch.ts";
+} from "@receipts/formats/solver/admission.ts";
+import type { AdmissionInParts } from "@receipts/formats/solver/admission-text.ts";
+import { starvingAge } from "@receipts/formats/solver/batch.ts";
 import { positionAt } from "../../bosatsu/tree/source.ts";
 import type { Decision } from "../decide/decide.ts";
 import { noReservations } from "../decide/escrow.ts";

@@ -1,11 +1,11 @@
-import type { AdmissionOperation } from "@receipts/formats/admission.ts";
+import type { AdmissionOperation } from "@receipts/formats/solver/admission.ts";
 import {
   countsOf,
   independenceSentences,
   replaySentence,
   sentencesOf,
-} from "@receipts/formats/admission-sentences.ts";
-import type { AdmissionInParts } from "@receipts/formats/admission-text.ts";
+} from "@receipts/formats/solver/admission-sentences.ts";
+import type { AdmissionInParts } from "@receipts/formats/solver/admission-text.ts";
 
 /** Yields the report: one line per operation, then the totals, then any explanations. */
 export function* admissionLines(admission: AdmissionInParts, explain: boolean): Generator<string> {

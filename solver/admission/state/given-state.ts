@@ -1,5 +1,5 @@
-import { withoutMark } from "@receipts/formats/byte-order-mark.ts";
-import { isJsonArray, readExactJson } from "@receipts/formats/exact-json.ts";
+import { isJsonArray, readExactJson } from "@receipts/formats/json/exact-json.ts";
+import { withoutMark } from "@receipts/formats/text/byte-order-mark.ts";
 import { countOf, entryOf, inOrder, isEntries } from "../../bosatsu/evaluate/dict-entries.ts";
 import { valueFromJson } from "../../bosatsu/evaluate/value-from-json.ts";
 import { type ValueTypes, valueTypes } from "../../bosatsu/evaluate/value-types.ts";

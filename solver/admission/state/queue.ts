@@ -3,8 +3,8 @@ import {
   decodeDeferred,
   encodeDeferred,
   type QueueState,
-} from "@receipts/formats/deferred.ts";
-import { sha256OfText } from "@receipts/formats/digest.ts";
+} from "@receipts/formats/solver/deferred.ts";
+import { sha256OfText } from "@receipts/formats/text/digest.ts";
 import type { Source } from "../../bosatsu/tree/source.ts";
 import { sourcesFault } from "../../program/fault.ts";
 import type { Judged } from "../judge.ts";

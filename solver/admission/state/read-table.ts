@@ -1,8 +1,8 @@
-import type { ExactJson } from "@receipts/formats/exact-json.ts";
-import { inMessage } from "@receipts/formats/message-text.ts";
+import type { ExactJson } from "@receipts/formats/json/exact-json.ts";
 import { eachRow } from "@receipts/formats/tables/each-row.ts";
 import { findHeading } from "@receipts/formats/tables/find-table.ts";
 import type { Separator } from "@receipts/formats/tables/split-rows.ts";
+import { inMessage } from "@receipts/formats/text/message-text.ts";
 import { valueFromJson } from "../../bosatsu/evaluate/value-from-json.ts";
 import { shapeOf, type ValueTypes } from "../../bosatsu/evaluate/value-types.ts";
 import type { Source } from "../../bosatsu/tree/source.ts";

@@ -1,4 +1,4 @@
-import { readExactJson } from "@receipts/formats/exact-json.ts";
+import { readExactJson } from "@receipts/formats/json/exact-json.ts";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { run } from "../run.testing.ts";

@@ -1,5 +1,5 @@
-import type { Json } from "@receipts/formats/canonical-json.ts";
-import { decodeScenario, type Scenario } from "@receipts/formats/scenario.ts";
+import type { Json } from "@receipts/formats/json/canonical-json.ts";
+import { decodeScenario, type Scenario } from "@receipts/formats/solver/scenario.ts";
 import type { Evaluation } from "../../bosatsu/evaluate/evaluate.ts";
 import type { MeterOptions } from "../../bosatsu/evaluate/meter.ts";
 import { valueFromJson } from "../../bosatsu/evaluate/value-from-json.ts";

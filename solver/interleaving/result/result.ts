@@ -2,7 +2,7 @@ import type {
   Interleaving,
   InterleavingProperty,
   InterleavingSchedule,
-} from "@receipts/formats/interleaving.ts";
+} from "@receipts/formats/solver/interleaving.ts";
 import type { Exploration } from "../explore.ts";
 import type { Judged, Judgement } from "../judge.ts";
 import type { Doubt } from "../precheck.ts";

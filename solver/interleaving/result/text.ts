@@ -1,11 +1,11 @@
-import type { Json } from "@receipts/formats/canonical-json.ts";
+import type { Json } from "@receipts/formats/json/canonical-json.ts";
 import type {
   HeldValue,
   Interleaving,
   InterleavingProperty,
   InterleavingSchedule,
   InterleavingStep,
-} from "@receipts/formats/interleaving.ts";
+} from "@receipts/formats/solver/interleaving.ts";
 
 /** Renders a result as text: the verdicts, the size of the search, and each violation step by step. */
 export function interleavingText(interleaving: Interleaving): string {

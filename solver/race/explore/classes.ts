@@ -1,4 +1,4 @@
-import type { RaceEnd } from "@receipts/formats/race.ts";
+import type { RaceEnd } from "@receipts/formats/solver/race.ts";
 import type { Part } from "../run/footprint.ts";
 import type { TakenTurn } from "../run/run-order.ts";
 import { transactionIds } from "../run/transaction-ids.ts";

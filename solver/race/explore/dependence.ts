@@ -1,4 +1,4 @@
-import type { RaceLevel } from "@receipts/formats/race.ts";
+import type { RaceLevel } from "@receipts/formats/solver/race.ts";
 import type { Part } from "../run/footprint.ts";
 
 /** The facts about a race that decide which turns depend on each other. */

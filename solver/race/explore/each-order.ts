@@ -1,4 +1,4 @@
-import type { RaceEnd } from "@receipts/formats/race.ts";
+import type { RaceEnd } from "@receipts/formats/solver/race.ts";
 import type { TakenTurn } from "../run/run-order.ts";
 import type { Difference, Explored, Graph, Run } from "./graph.ts";
 

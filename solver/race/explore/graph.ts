@@ -1,4 +1,4 @@
-import type { RaceEnd } from "@receipts/formats/race.ts";
+import type { RaceEnd } from "@receipts/formats/solver/race.ts";
 import type { TakenTurn } from "../run/run-order.ts";
 
 /** The turns that are possible from a state. Orders that differ by swaps of independent turns may share it. */

@@ -1,4 +1,4 @@
-import { isBroken } from "@receipts/formats/race-walk.ts";
+import { isBroken } from "@receipts/formats/solver/race-walk.ts";
 import { RaceProblem } from "../problem.ts";
 import { failureText } from "../report/text.ts";
 import { type Server, startServer } from "../server/start-server.ts";

@@ -1,5 +1,5 @@
 import { stripVTControlCharacters } from "node:util";
-import type { Race } from "@receipts/formats/race.ts";
+import type { Race } from "@receipts/formats/solver/race.ts";
 import pg from "pg";
 import type { Varying } from "../explore/varying.ts";
 import { runsMaxDefault } from "../limits.ts";

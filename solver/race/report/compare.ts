@@ -1,4 +1,4 @@
-import type { Race, RaceLevel } from "@receipts/formats/race.ts";
+import type { Race, RaceLevel } from "@receipts/formats/solver/race.ts";
 
 /** Returns the counts that differ from an earlier result, at the levels that both have. */
 export function differencesFrom(earlier: Race, now: Race): readonly string[] {

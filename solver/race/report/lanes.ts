@@ -1,5 +1,5 @@
-import type { RaceAnswer } from "@receipts/formats/race.ts";
-import type { WalkedTurn } from "@receipts/formats/race-walk.ts";
+import type { RaceAnswer } from "@receipts/formats/solver/race.ts";
+import type { WalkedTurn } from "@receipts/formats/solver/race-walk.ts";
 import { answerWords } from "./words.ts";
 
 /** The narrowest lane, in characters, in which SQL is readable. */

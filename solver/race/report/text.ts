@@ -1,5 +1,5 @@
-import type { Race, RaceLevel, RaceOutcome } from "@receipts/formats/race.ts";
-import { isBroken, walk } from "@receipts/formats/race-walk.ts";
+import type { Race, RaceLevel, RaceOutcome } from "@receipts/formats/solver/race.ts";
+import { isBroken, walk } from "@receipts/formats/solver/race-walk.ts";
 import { lanesText } from "./lanes.ts";
 import { refusalWords, rowWords } from "./words.ts";
 

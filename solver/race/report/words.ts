@@ -1,4 +1,4 @@
-import type { RaceAnswer, RaceValue } from "@receipts/formats/race.ts";
+import type { RaceAnswer, RaceValue } from "@receipts/formats/solver/race.ts";
 
 /** The meanings of the SQLSTATEs that are common in races. */
 const refusals: Readonly<Record<string, string>> = {

@@ -1,4 +1,4 @@
-import type { Race } from "@receipts/formats/race.ts";
+import type { Race } from "@receipts/formats/solver/race.ts";
 
 /**
  * Removes the tables that no order changes. An application's migrations create many, and some hold the time of

@@ -1,4 +1,4 @@
-import type { RaceAnswer, RaceStatement, RaceValue } from "@receipts/formats/race.ts";
+import type { RaceAnswer, RaceStatement, RaceValue } from "@receipts/formats/solver/race.ts";
 import { changesOf, without } from "../explore/changes.ts";
 import type { Graph } from "../explore/graph.ts";
 import { columnKey, parameterText, placeKey, type Varying } from "../explore/varying.ts";

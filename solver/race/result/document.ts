@@ -1,4 +1,4 @@
-import type { Race, RaceTurn } from "@receipts/formats/race.ts";
+import type { Race, RaceTurn } from "@receipts/formats/solver/race.ts";
 import { outcomesOf } from "./outcomes.ts";
 import type { Committed, LevelFound, RaceNode } from "./tree.ts";
 

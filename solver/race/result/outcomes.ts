@@ -1,5 +1,5 @@
-import type { Race, RaceEnd, RaceLevel } from "@receipts/formats/race.ts";
-import { isBroken, ordersLeft } from "@receipts/formats/race-walk.ts";
+import type { Race, RaceEnd, RaceLevel } from "@receipts/formats/solver/race.ts";
+import { isBroken, ordersLeft } from "@receipts/formats/solver/race-walk.ts";
 
 /** Orders that end alike. */
 type Outcome = RaceEnd & { readonly orders: bigint; readonly clearest: number[] };

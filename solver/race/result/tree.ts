@@ -4,7 +4,7 @@ import type {
   RaceLevel,
   RaceStatement,
   RaceValue,
-} from "@receipts/formats/race.ts";
+} from "@receipts/formats/solver/race.ts";
 
 /** What a table holds, sorted. */
 type Contents = readonly (readonly RaceValue[])[];

@@ -1,4 +1,4 @@
-import type { Race, RaceLevel } from "@receipts/formats/race.ts";
+import type { Race, RaceLevel } from "@receipts/formats/solver/race.ts";
 import type { Explored } from "../explore/graph.ts";
 import type { Varying } from "../explore/varying.ts";
 import type { World } from "../run/world.ts";

@@ -1,4 +1,4 @@
-import type { RaceLevel } from "@receipts/formats/race.ts";
+import type { RaceLevel } from "@receipts/formats/solver/race.ts";
 import { RaceProblem } from "../problem.ts";
 import { makeBell } from "./bell.ts";
 import { resume } from "./holding.ts";

@@ -1,4 +1,4 @@
-import type { RaceLevel } from "@receipts/formats/race.ts";
+import type { RaceLevel } from "@receipts/formats/solver/race.ts";
 import type pg from "pg";
 import type { Lock } from "./locks.ts";
 import { makeSchema, refuseChangedSchema, type Schema } from "./schema.ts";

@@ -1,0 +1,28 @@
+import * as z from "zod";
+import { canonicalText } from "../json/canonical-json.ts";
+import { idSchema } from "./ledger-values.ts";
+
+/** The outcome of one event in a file. */
+export const applicationSchema = z.strictObject({
+  event: idSchema,
+  type: z.string(),
+  /**
+   * `applied`: its journals are in the ledger. `parked`: recorded, and waiting for a person. `refused`:
+   * nothing was written.
+   */
+  outcome: z.enum(["applied", "parked", "refused"]),
+  /** The event's journals; `replayed` marks those that already existed. */
+  journals: z.array(z.strictObject({ journal: idSchema, key: z.string(), replayed: z.boolean() })),
+  problem: z.strictObject({ code: z.string(), message: z.string() }).nullable(),
+});
+
+export const applicationsSchema = z.strictObject({
+  schema: z.literal("evenly.application/1"),
+  events: z.array(applicationSchema),
+});
+
+export type Applications = z.output<typeof applicationsSchema>;
+
+export function encodeApplications(applications: Applications): string {
+  return canonicalText(z.encode(applicationsSchema, applications));
+}

@@ -1,0 +1,26 @@
+import * as z from "zod";
+import { canonicalText } from "../json/canonical-json.ts";
+import { idSchema } from "./ledger-values.ts";
+
+/**
+ * The end of a group's chain at one moment. Stored outside the ledger, it reveals later truncation, which
+ * the chain itself cannot show.
+ */
+export const headSchema = z.strictObject({
+  group: idSchema,
+  sequence: z.int().min(1),
+  /** The SHA-256 that the group's last journal carries, which covers all before it. */
+  digest: z.string().regex(/^[0-9a-f]{64}$/, { error: "64 hexadecimal digits" }),
+});
+
+export const headsSchema = z.strictObject({
+  schema: z.literal("evenly.heads/1"),
+  heads: z.array(headSchema),
+});
+
+export type Head = z.output<typeof headSchema>;
+export type Heads = z.output<typeof headsSchema>;
+
+export function encodeHeads(heads: Heads): string {
+  return canonicalText(z.encode(headsSchema, heads));
+}

@@ -1,0 +1,44 @@
+import type { Run } from "../engine/manifest.ts";
+
+// What a reader takes home from the site: both programs as packages of npm, and for each run an archive
+// that runs it again. Pages print these lines, and archives repeat them.
+
+export const programsTakenHome = ["yichus", "evenly"] as const;
+
+/** Returns the path of a program's package, relative to the site's base. */
+export function programFile(program: string, version: string): string {
+  return `programs/${program}-${version}.tgz`;
+}
+
+/** Finds a program's version in the names of the site's files. */
+export function programVersion(program: string, files: readonly string[]): string | undefined {
+  const [start, end] = programFile(program, "|").split("|");
+  if (start === undefined || end === undefined) return undefined;
+  return files
+    .find((file) => file.startsWith(start) && file.endsWith(end))
+    ?.slice(start.length, -end.length);
+}
+
+/** Returns the path of a run's archive, relative to the site's base. */
+export function archiveFile({ id }: Pick<Run, "id">): string {
+  return `archives/${id}.tgz`;
+}
+
+/** Returns the command that installs a program globally. `place` is the site's base URL, ending in a slash. */
+export function installLine(place: string, program: string, version: string): string {
+  return `npm install --global ${place}${programFile(program, version)}`;
+}
+
+/**
+ * Returns the command that repeats a run with only Node and npm and compares the bytes. npx caches by URL,
+ * so the archive's `digest` is part of the URL.
+ */
+export function rerunLine(
+  place: string,
+  run: Pick<Run, "id" | "command">,
+  { version, digest }: { readonly version: string; readonly digest: string },
+): string {
+  const program = `${place}${programFile(run.command[0], version)}`;
+  const archive = `${place}${archiveFile(run)}#${digest.slice(0, 8)}`;
+  return `npx --yes --package=${program} --package=${archive} rerun`;
+}

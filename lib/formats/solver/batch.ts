@@ -1,0 +1,142 @@
+import { type ExactJson, isJsonArray, readExactItems } from "../json/exact-json.ts";
+import { escapeToken } from "../json/json-pointer.ts";
+import { inMessage } from "../text/message-text.ts";
+
+/** One operation of a batch, read without loss. */
+export type BatchOperation = {
+  /** Unique in its batch. */
+  readonly id: string;
+  /** The name of a handler. */
+  readonly operation: string;
+  /** Must fit the handler's input type. Integers are decimal strings or JSON numbers. */
+  readonly input: ExactJson;
+};
+
+/** An operation starves once this many batches in a row have left it out. */
+export const starvingAge = 3;
+
+export type BatchProblem = {
+  /** `json` means a syntax error. */
+  readonly code: "json" | "wrong type" | "missing field" | "unknown field" | "duplicate id";
+  /** RFC 6901, into the batch. */
+  readonly pointer: string;
+  /** One-based, for `json` alone. */
+  readonly position: { readonly line: number; readonly column: number } | undefined;
+  readonly message: string;
+};
+
+export type DecodedBatch =
+  | { readonly ok: true; readonly operations: readonly BatchOperation[] }
+  | { readonly ok: false; readonly problem: BatchProblem };
+
+/** Reads a batch's text; the first problem refuses the whole. */
+export function decodeBatch(text: string): DecodedBatch {
+  const operations: BatchOperation[] = [];
+  const problem = readBatch(text, (operation) => operations.push(operation));
+  return problem === undefined ? { ok: true, operations } : { ok: false, problem };
+}
+
+/**
+ * Passes each operation to `take` and keeps none in memory. Returns the first problem, which invalidates
+ * the operations passed so far. A syntax error takes precedence over other problems.
+ */
+export function readBatch(
+  text: string,
+  take: (operation: BatchOperation, index: number) => void,
+): BatchProblem | undefined {
+  const decode = operationDecoder("");
+  let problem: BatchProblem | undefined;
+  const read = readExactItems(text, (item, index) => {
+    if (problem !== undefined) return;
+    const decoded = decode(item, index);
+    if ("id" in decoded) take(decoded, index);
+    else problem = decoded;
+  });
+  if (!read.ok) {
+    const { message, line, column } = read.problem;
+    return { code: "json", pointer: "", position: { line, column }, message };
+  }
+  return problem ?? (isJsonArray(read.value) ? undefined : notOperations(read.value, ""));
+}
+
+/** Reads operations that lie at `pointer` in a document. */
+export function decodeOperations(json: ExactJson, pointer: string): DecodedBatch {
+  if (!isJsonArray(json)) return { ok: false, problem: notOperations(json, pointer) };
+  const decode = operationDecoder(pointer);
+  const operations: BatchOperation[] = [];
+  for (const [index, item] of json.entries()) {
+    const decoded = decode(item, index);
+    if (!("id" in decoded)) return { ok: false, problem: decoded };
+    operations.push(decoded);
+  }
+  return { ok: true, operations };
+}
+
+function notOperations(json: ExactJson, pointer: string): BatchProblem {
+  return problem("wrong type", pointer, `expected an array of operations, found ${nameOf(json)}`);
+}
+
+/** Returns a decoder for the items of one list, which also rejects repeated ids. */
+function operationDecoder(
+  pointer: string,
+): (item: ExactJson, index: number) => BatchOperation | BatchProblem {
+  const first = new Map<string, number>();
+  return (item, index) => {
+    const decoded = decodeOperation(item, `${pointer}/${index}`);
+    if (!("id" in decoded)) return decoded;
+    const earlier = first.get(decoded.id);
+    if (earlier === undefined) {
+      first.set(decoded.id, index);
+      return decoded;
+    }
+    const message = `the id ${inMessage(decoded.id)} already belongs to operation ${earlier}`;
+    return problem("duplicate id", `${pointer}/${index}/id`, message);
+  };
+}
+
+const fields = ["id", "operation", "input"] as const;
+
+function decodeOperation(item: ExactJson, pointer: string): BatchOperation | BatchProblem {
+  if (!(item instanceof Map)) {
+    const message = `expected an object with id, operation and input, found ${nameOf(item)}`;
+    return problem("wrong type", pointer, message);
+  }
+  for (const key of item.keys()) {
+    if (key === "id" || key === "operation" || key === "input") continue;
+    const message = `an operation has id, operation and input, but no ${inMessage(key)}`;
+    return problem("unknown field", `${pointer}/${escapeToken(key)}`, message);
+  }
+  const id = item.get("id");
+  const operation = item.get("operation");
+  const input = item.get("input");
+  if (id === undefined || operation === undefined || input === undefined) {
+    const missing = fields.find((field) => !item.has(field));
+    return problem("missing field", `${pointer}/${missing}`, `the operation has no ${missing}`);
+  }
+  if (!isName(id)) return notAName(`${pointer}/id`, id);
+  if (!isName(operation)) return notAName(`${pointer}/operation`, operation);
+  return { id, operation, input };
+}
+
+function isName(value: ExactJson): value is string {
+  return typeof value === "string" && value !== "";
+}
+
+function notAName(pointer: string, value: ExactJson): BatchProblem {
+  const found = value === "" ? "an empty string" : nameOf(value);
+  return problem("wrong type", pointer, `expected a string that is not empty, found ${found}`);
+}
+
+/** Names the kind of a JSON value for a message. */
+function nameOf(value: ExactJson): string {
+  if (value === null) return "null";
+  if (isJsonArray(value)) return "an array";
+  if (value instanceof Map) return "an object";
+  if (typeof value === "string") return "a string";
+  if (typeof value === "boolean") return String(value);
+  return "a number";
+}
+
+function problem(code: BatchProblem["code"], pointer: string, message: string): BatchProblem {
+  return { code, pointer, position: undefined, message };
+}

@@ -1,0 +1,37 @@
+import * as z from "zod/mini";
+import { encodeWith } from "../json/encode-with.ts";
+
+const typeSchema = z.strictObject({
+  name: z.string(),
+  /** As it is declared, with as much as the package exports. */
+  declaration: z.string(),
+  /** What the comment above it says, with its line breaks. */
+  about: z.string(),
+});
+
+const valueSchema = z.strictObject({
+  name: z.string(),
+  type: z.string(),
+  /** Names of the parameters, where it is a function that names them. */
+  parameters: z.array(z.string()),
+  about: z.string(),
+});
+
+/** What `yichus doc` says of packages: what each exports, in the order of its source. */
+export const referenceSchema = z.strictObject({
+  schema: z.literal("yichus.reference/1"),
+  packages: z.array(
+    z.strictObject({
+      package: z.string(),
+      about: z.string(),
+      types: z.array(typeSchema),
+      values: z.array(valueSchema),
+    }),
+  ),
+});
+
+export type PackageReference = z.output<typeof referenceSchema>["packages"][number];
+
+export function encodeReference(reference: z.output<typeof referenceSchema>): string {
+  return encodeWith(referenceSchema, reference);
+}
