@@ -6,9 +6,9 @@ import {
 } from "@receipts/formats/solver/admission.ts";
 import { admissionText } from "@receipts/formats/solver/admission-text.ts";
 import { expect, test } from "vitest";
-import { type AdmissionWords, admissionWords } from "../site/language/admission-words.ts";
-import { inJapanese } from "../site/language/model-names.ts";
-import type { Sentence } from "../site/language/sentence.ts";
+import { type AdmissionWords, admissionWords } from "../site/i18n/admission-words.ts";
+import { inJapanese } from "../site/i18n/model-names.ts";
+import type { Sentence } from "../site/i18n/sentence.ts";
 import { htmlOf } from "../site/markup/html.ts";
 import { independence, verdictTable } from "../site/views/verdict-table.ts";
 import { admit } from "../solver/admission/admit.ts";

@@ -8,7 +8,7 @@ import type { MadePage } from "../scripts/pages/made-pages.ts";
 import { pageKinds } from "../scripts/pages/page-kinds.ts";
 import { overweight, weigh } from "../scripts/pages/weights.ts";
 import { repositoryAddress } from "../site/data/repository-address.ts";
-import { accessibilityWords } from "../site/language/accessibility-words.ts";
+import { accessibilityWords } from "../site/i18n/accessibility-words.ts";
 import { base, builtBytes, builtFiles, dist, lastingPages } from "./built-site.ts";
 import { hostHeaders } from "./host-headers.ts";
 

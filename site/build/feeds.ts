@@ -3,9 +3,9 @@ import path from "node:path";
 import { fileURLToPath } from "node:url";
 import type { AstroIntegration } from "astro";
 import { Feed } from "feed";
-import { frameWords } from "../language/frame-words.ts";
-import { type Language, languages } from "../language/language.ts";
-import { pageWords } from "../language/page-words.ts";
+import { frameWords } from "../i18n/frame-words.ts";
+import { type Language, languages } from "../i18n/language.ts";
+import { pageWords } from "../i18n/page-words.ts";
 import { type Article, articleOf } from "./article.ts";
 
 /**

@@ -2,7 +2,7 @@ import { readdir, readFile, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 import type { AstroIntegration } from "astro";
-import { languages } from "../language/language.ts";
+import { languages } from "../i18n/language.ts";
 import { sectionsOf } from "./sections.ts";
 
 /** Writes `<language>/search.json`: the sections of every built page, in the order of addresses. */

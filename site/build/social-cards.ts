@@ -11,7 +11,7 @@ import type { AstroIntegration } from "astro";
 import subsetFont from "subset-font";
 import { type Card, cardOf } from "../cards/card.ts";
 import { type Recorded, type Scene, scenesIn } from "../cards/scenes.ts";
-import { languages } from "../language/language.ts";
+import { languages } from "../i18n/language.ts";
 import { cached } from "./cache.ts";
 import { decoded } from "./entities.ts";
 

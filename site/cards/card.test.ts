@@ -3,7 +3,7 @@ import { firstBookSchema } from "@receipts/formats/ledger/book.ts";
 import { admissionSchema } from "@receipts/formats/solver/admission.ts";
 import { decodeRace } from "@receipts/formats/solver/race.ts";
 import { expect, test } from "vitest";
-import { languages } from "../language/language.ts";
+import { languages } from "../i18n/language.ts";
 import { cardOf } from "./card.ts";
 import { scenesIn } from "./scenes.ts";
 

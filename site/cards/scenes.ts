@@ -2,7 +2,7 @@ import type { Book } from "@receipts/formats/ledger/book.ts";
 import type { Admission } from "@receipts/formats/solver/admission.ts";
 import type { Race } from "@receipts/formats/solver/race.ts";
 import { walk } from "@receipts/formats/solver/race-walk.ts";
-import type { Language } from "../language/language.ts";
+import type { Language } from "../i18n/language.ts";
 import { finishedOrders } from "../views/orders/finished-orders.ts";
 import { grouped } from "../views/yen.ts";
 

@@ -3,7 +3,7 @@ import {
   benchmarkSubjects,
   decodeBenchmark,
 } from "@receipts/formats/site/benchmark.ts";
-import { fileLink } from "../language/links.ts";
+import { fileLink } from "../i18n/links.ts";
 import { fault } from "./fault.ts";
 import { repositoryText } from "./repository.ts";
 

@@ -1,6 +1,6 @@
-import type { FrameWords } from "../language/frame-words.ts";
-import type { Language } from "../language/language.ts";
-import { pageLink } from "../language/links.ts";
+import type { FrameWords } from "../i18n/frame-words.ts";
+import type { Language } from "../i18n/language.ts";
+import { pageLink } from "../i18n/links.ts";
 
 /** A step of the trail above a page. Without a link it is a place that has no page of its own. */
 export type Crumb = { readonly label: string; readonly link?: string };

@@ -1,5 +1,5 @@
-import type { Language } from "../language/language.ts";
-import { numberInWords } from "../language/number-in-words.ts";
+import type { Language } from "../i18n/language.ts";
+import { numberInWords } from "../i18n/number-in-words.ts";
 import { grouped } from "../views/yen.ts";
 import { fault } from "./fault.ts";
 import { runNamed, shownRuns } from "./runs.ts";

@@ -1,7 +1,7 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { type Race, raceSchema } from "@receipts/formats/solver/race.ts";
-import type { Language } from "../language/language.ts";
-import { artifactLink, runLink } from "../language/links.ts";
+import type { Language } from "../i18n/language.ts";
+import { artifactLink, runLink } from "../i18n/links.ts";
 import { type ShownRace, shownRace } from "../views/race/shown-race.ts";
 import { fault } from "./fault.ts";
 import { documentOf } from "./products.ts";

@@ -1,6 +1,6 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
-import type { Language } from "../language/language.ts";
-import { runLink } from "../language/links.ts";
+import type { Language } from "../i18n/language.ts";
+import { runLink } from "../i18n/links.ts";
 import { element } from "../markup/markup.ts";
 import type { ShowFigure } from "../views/figures.ts";
 import { fault } from "./fault.ts";

@@ -1,4 +1,4 @@
-import type { Language } from "../language/language.ts";
+import type { Language } from "../i18n/language.ts";
 import type { Crumb } from "./crumbs.ts";
 
 /** What a page says about itself to machines. Addresses are absolute. */

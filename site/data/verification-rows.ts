@@ -1,6 +1,6 @@
 import type { Book } from "@receipts/formats/ledger/book.ts";
 import type { Verification } from "@receipts/formats/ledger/verification.ts";
-import type { LedgerWords } from "../language/ledger-words.ts";
+import type { LedgerWords } from "../i18n/ledger-words.ts";
 import { amountText, memberName } from "../views/ledger-text.ts";
 
 /** One thing that a verification looked for, and what it found. */

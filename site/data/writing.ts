@@ -1,5 +1,5 @@
 import { type CollectionEntry, getCollection } from "astro:content";
-import { type Language, languageOf, languages } from "../language/language.ts";
+import { type Language, languageOf, languages } from "../i18n/language.ts";
 import { withFigures } from "./figures-in-text.ts";
 
 /** An entry of `content/`, whose id is `<language>/<slug>`. */

@@ -1,4 +1,4 @@
-import { accessibilityWords } from "../language/accessibility-words.ts";
+import { accessibilityWords } from "../i18n/accessibility-words.ts";
 import { defineWidget, pageLanguage } from "./widget/define.ts";
 import { element, say } from "./widget/elements.ts";
 import { fetchText } from "./widget/load.ts";

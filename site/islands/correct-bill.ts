@@ -1,4 +1,4 @@
-import { forgeryWords } from "../language/forgery-words.ts";
+import { forgeryWords } from "../i18n/forgery-words.ts";
 import { correctionOf, correctionTable } from "../views/correction.ts";
 import { grouped } from "../views/yen.ts";
 import { defineWidget, pageLanguage, partOf } from "./widget/define.ts";

@@ -1,5 +1,5 @@
-import { artifactLink } from "../language/links.ts";
-import { saidLineWords } from "../language/said-line-words.ts";
+import { artifactLink } from "../i18n/links.ts";
+import { saidLineWords } from "../i18n/said-line-words.ts";
 import { saidLine, saidLineView } from "../views/said-line.ts";
 import { pageLanguage } from "./widget/define.ts";
 import { button, element } from "./widget/elements.ts";

@@ -1,4 +1,4 @@
-import { accessibilityWords } from "../language/accessibility-words.ts";
+import { accessibilityWords } from "../i18n/accessibility-words.ts";
 import { element, type Markup } from "../markup/markup.ts";
 import {
   columnHead,

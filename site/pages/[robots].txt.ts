@@ -1,5 +1,5 @@
 import type { APIRoute } from "astro";
-import { fileLink } from "../language/links.ts";
+import { fileLink } from "../i18n/links.ts";
 
 /** Generates the file only for a site at the root of its host, since crawlers look nowhere else. */
 export function getStaticPaths() {

@@ -1,5 +1,5 @@
 import type { Admission } from "@receipts/formats/solver/admission.ts";
-import type { AdmissionWords } from "../language/admission-words.ts";
+import type { AdmissionWords } from "../i18n/admission-words.ts";
 import { element, type Markup, type MarkupElement } from "../markup/markup.ts";
 import { narrowFrame, wideFrame } from "../pictures/escrow-bands.ts";
 import { bandPicture } from "./band-picture.ts";

@@ -1,6 +1,6 @@
 import { type BenchmarkFigure, targetTally } from "@receipts/formats/site/benchmark.ts";
 import { expect, test } from "vitest";
-import { benchmarkWords } from "../language/benchmark-words.ts";
+import { benchmarkWords } from "../i18n/benchmark-words.ts";
 import { htmlOf } from "../markup/html.ts";
 import { benchmarkTable } from "./benchmark-table.ts";
 

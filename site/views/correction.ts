@@ -1,5 +1,5 @@
-import { forgeryWords } from "../language/forgery-words.ts";
-import type { Language } from "../language/language.ts";
+import { forgeryWords } from "../i18n/forgery-words.ts";
+import type { Language } from "../i18n/language.ts";
 import { element, type Markup } from "../markup/markup.ts";
 import { columnHead, row, rowHead, table } from "./table.ts";
 import { signedYen } from "./yen.ts";

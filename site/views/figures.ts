@@ -1,5 +1,5 @@
 import type { Admission, AdmissionPrice } from "@receipts/formats/solver/admission.ts";
-import type { AdmissionWords } from "../language/admission-words.ts";
+import type { AdmissionWords } from "../i18n/admission-words.ts";
 import { element, type Markup, type MarkupElement } from "../markup/markup.ts";
 
 /** Shows the value at a pointer into the admission; at build, with a link to where it was read. */

@@ -1,4 +1,4 @@
-import type { ForgeWords } from "../language/forge-words.ts";
+import type { ForgeWords } from "../i18n/forge-words.ts";
 import { element, type Markup } from "../markup/markup.ts";
 
 /** A text beside the accepted one, each with its SHA-256 in hex. */

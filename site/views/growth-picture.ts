@@ -1,7 +1,7 @@
 import type { BenchmarkCurve } from "@receipts/formats/site/benchmark.ts";
 import { amountIn } from "@receipts/formats/site/benchmark-texts.ts";
-import { type BenchmarkWords, unitName } from "../language/benchmark-words.ts";
-import type { Language } from "../language/language.ts";
+import { type BenchmarkWords, unitName } from "../i18n/benchmark-words.ts";
+import type { Language } from "../i18n/language.ts";
 import { element, type Markup, type MarkupElement } from "../markup/markup.ts";
 import {
   alongY,

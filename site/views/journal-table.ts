@@ -1,7 +1,7 @@
 import type { Book, BookGroup, BookJournal } from "@receipts/formats/ledger/book.ts";
-import { dateInWords } from "../language/dates.ts";
-import type { Language } from "../language/language.ts";
-import { ledgerWords } from "../language/ledger-words.ts";
+import { dateInWords } from "../i18n/dates.ts";
+import type { Language } from "../i18n/language.ts";
+import { ledgerWords } from "../i18n/ledger-words.ts";
 import { type Attributes, element, type Markup } from "../markup/markup.ts";
 import { amountText, memberName } from "./ledger-text.ts";
 import { cell, columnHead, numberCell, numberHead, row } from "./table.ts";

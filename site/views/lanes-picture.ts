@@ -1,6 +1,6 @@
 import type { HeldValue } from "@receipts/formats/solver/interleaving.ts";
 import type { LaneMark, Lanes, LaneValue } from "@receipts/formats/solver/interleaving-lanes.ts";
-import type { InterleavingWords } from "../language/interleaving-words.ts";
+import type { InterleavingWords } from "../i18n/interleaving-words.ts";
 import { element, type Markup, type MarkupElement } from "../markup/markup.ts";
 import { row } from "./table.ts";
 import { valueText } from "./value-text.ts";

@@ -1,5 +1,5 @@
 import type { Interleaving, InterleavingProperty } from "@receipts/formats/solver/interleaving.ts";
-import type { InterleavingWords } from "../language/interleaving-words.ts";
+import type { InterleavingWords } from "../i18n/interleaving-words.ts";
 import { element, type Markup, type MarkupElement, mark } from "../markup/markup.ts";
 import { cell, columnHead, row, rowHead, scrollable, table } from "./table.ts";
 

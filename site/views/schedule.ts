@@ -10,7 +10,7 @@ import {
   type LaneValue,
   lanesOf,
 } from "@receipts/formats/solver/interleaving-lanes.ts";
-import type { InterleavingWords } from "../language/interleaving-words.ts";
+import type { InterleavingWords } from "../i18n/interleaving-words.ts";
 import { element, type Markup, type MarkupElement, mark } from "../markup/markup.ts";
 import { type FurtherLane, lanesPicture } from "./lanes-picture.ts";
 import { columnHead, scrollable, table } from "./table.ts";

@@ -1,4 +1,4 @@
-import type { Sentence } from "../language/sentence.ts";
+import type { Sentence } from "../i18n/sentence.ts";
 import { element, type Markup } from "../markup/markup.ts";
 
 /** Renders a sentence with its emphasised parts in bold. */

@@ -1,6 +1,6 @@
 import type { Admission } from "@receipts/formats/solver/admission.ts";
 import { operationTable } from "../data/operation-table.ts";
-import type { AdmissionWords } from "../language/admission-words.ts";
+import type { AdmissionWords } from "../i18n/admission-words.ts";
 import { element, type Markup, type MarkupElement, mark } from "../markup/markup.ts";
 import { sentence } from "./sentence.ts";
 import { columnHead, scrollable, table } from "./table.ts";

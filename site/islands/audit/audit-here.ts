@@ -1,5 +1,5 @@
-import { auditWords } from "../../language/audit-words.ts";
-import { forgeWords } from "../../language/forge-words.ts";
+import { auditWords } from "../../i18n/audit-words.ts";
+import { forgeWords } from "../../i18n/forge-words.ts";
 import { seriesOfRuns } from "../rerun/run-in-worker.ts";
 import { defineWidget, pageLanguage } from "../widget/define.ts";
 import { buttonRow, element, fill, say, statusArea, verdictLine } from "../widget/elements.ts";

@@ -1,5 +1,5 @@
 import { sha256OfText } from "@receipts/formats/text/digest.ts";
-import { forgeWords } from "../../language/forge-words.ts";
+import { forgeWords } from "../../i18n/forge-words.ts";
 import { digitsOf, lightOf } from "../../views/fingerprint.ts";
 import { defineWidget, pageLanguage, partOf } from "../widget/define.ts";
 import { fill } from "../widget/elements.ts";

@@ -1,5 +1,5 @@
 import { databaseFiles } from "receipts:database-files";
-import { auditWords } from "../../language/audit-words.ts";
+import { auditWords } from "../../i18n/audit-words.ts";
 import { megabytes, sizeOf } from "../database/files.ts";
 import { pageLanguage } from "../widget/define.ts";
 import { element } from "../widget/elements.ts";

@@ -1,4 +1,4 @@
-import { auditWords } from "../../language/audit-words.ts";
+import { auditWords } from "../../i18n/audit-words.ts";
 import { pageLanguage } from "../widget/define.ts";
 import { button, buttonRow, element } from "../widget/elements.ts";
 import { insecureReason } from "../widget/secure-origin.ts";

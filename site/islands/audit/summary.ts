@@ -1,4 +1,4 @@
-import type { AuditWords } from "../../language/audit-words.ts";
+import type { AuditWords } from "../../i18n/audit-words.ts";
 import type { RerunResult } from "../rerun/rerun.ts";
 import type { AuditModule } from "./audit-module.ts";
 import type { Checked } from "./check.ts";

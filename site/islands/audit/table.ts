@@ -1,5 +1,5 @@
-import { auditWords } from "../../language/audit-words.ts";
-import { runLink } from "../../language/links.ts";
+import { auditWords } from "../../i18n/audit-words.ts";
+import { runLink } from "../../i18n/links.ts";
 import { mark } from "../../markup/markup.ts";
 import { columnHead, scrollAttributes, table } from "../../views/table.ts";
 import { resultLines } from "../rerun/rerun-lines.ts";

@@ -1,4 +1,4 @@
-import { openWords } from "../../language/open-words.ts";
+import { openWords } from "../../i18n/open-words.ts";
 import { pageLanguage } from "../widget/define.ts";
 import { buttonRow, element, fill } from "../widget/elements.ts";
 import { failureOf, failureText } from "../widget/failure.ts";

@@ -1,5 +1,5 @@
 import type { CodeEditor, Flaw } from "../../editor/open-editor.ts";
-import { editingWords } from "../../language/editing-words.ts";
+import { editingWords } from "../../i18n/editing-words.ts";
 import type { Finding, Findings } from "../../workers/editor-messages.ts";
 import { pageLanguage } from "../widget/define.ts";
 import { button, type Content, element, fill, line } from "../widget/elements.ts";

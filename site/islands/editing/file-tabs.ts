@@ -1,4 +1,4 @@
-import { editingWords } from "../../language/editing-words.ts";
+import { editingWords } from "../../i18n/editing-words.ts";
 import { pageLanguage } from "../widget/define.ts";
 import { button, element } from "../widget/elements.ts";
 

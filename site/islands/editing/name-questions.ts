@@ -1,7 +1,7 @@
 import type { NameQuestions } from "../../editor/names.ts";
 import type { CodeEditor, TextChange } from "../../editor/open-editor.ts";
-import type { EditingWords } from "../../language/editing-words.ts";
-import { pageLink } from "../../language/links.ts";
+import type { EditingWords } from "../../i18n/editing-words.ts";
+import { pageLink } from "../../i18n/links.ts";
 import { anchorOf, packagePath } from "../../views/described-package.ts";
 import type { Text, TypeFound } from "../../workers/editor-messages.ts";
 import { pageLanguage } from "../widget/define.ts";

@@ -9,8 +9,8 @@ import {
 } from "@receipts/formats/solver/interleaving.ts";
 import { secondConnection } from "@receipts/formats/solver/open-transactions.ts";
 import { databaseOf } from "@receipts/formats/solver/scenario.ts";
-import type { InterleaveHereWords } from "../../language/interleave-here-words.ts";
-import { type InterleavingWords, interleavingWords } from "../../language/interleaving-words.ts";
+import type { InterleaveHereWords } from "../../i18n/interleave-here-words.ts";
+import { type InterleavingWords, interleavingWords } from "../../i18n/interleaving-words.ts";
 import { element as markup } from "../../markup/markup.ts";
 import { propertyTable } from "../../views/property-table.ts";
 import { scheduleView, serverStates } from "../../views/schedule.ts";

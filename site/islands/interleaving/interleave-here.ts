@@ -1,4 +1,4 @@
-import { interleaveHereWords } from "../../language/interleave-here-words.ts";
+import { interleaveHereWords } from "../../i18n/interleave-here-words.ts";
 import { defineWidget, pageLanguage } from "../widget/define.ts";
 import { button, buttonRow, element, fill, say, statusArea } from "../widget/elements.ts";
 import { messageOf } from "../widget/failure.ts";

@@ -1,6 +1,6 @@
-import { editingWords } from "../../language/editing-words.ts";
-import { interleaveHereWords } from "../../language/interleave-here-words.ts";
-import { rerunWords } from "../../language/rerun-words.ts";
+import { editingWords } from "../../i18n/editing-words.ts";
+import { interleaveHereWords } from "../../i18n/interleave-here-words.ts";
+import { rerunWords } from "../../i18n/rerun-words.ts";
 import type { EditorPanel } from "../editing/editor-panel.ts";
 import { type EditorWorker, editorWorker } from "../editing/editor-worker.ts";
 import { keepInAddress, shareLink } from "../editing/share-link.ts";

@@ -1,4 +1,4 @@
-import { interleavingWords } from "../../language/interleaving-words.ts";
+import { interleavingWords } from "../../i18n/interleaving-words.ts";
 import { defineWidget, pageLanguage } from "../widget/define.ts";
 import { button, buttonRow, element, fill } from "../widget/elements.ts";
 import { redrawn, showStep, stepped } from "./events.ts";

@@ -2,7 +2,7 @@ import { databaseFiles } from "receipts:database-files";
 import type { ExecutedSchedules } from "@receipts/formats/ledger/executed-schedules.ts";
 import type { Interleaving, InterleavingSchedule } from "@receipts/formats/solver/interleaving.ts";
 import type { ScenarioDatabase } from "@receipts/formats/solver/scenario.ts";
-import { interleavingWords } from "../../language/interleaving-words.ts";
+import { interleavingWords } from "../../i18n/interleaving-words.ts";
 import type { HandlerPlace } from "../../views/schedule.ts";
 import { openPanel } from "../database/open-panel.ts";
 import { pageLanguage } from "../widget/define.ts";

@@ -1,4 +1,4 @@
-import { type InterleavingWords, interleavingWords } from "../../language/interleaving-words.ts";
+import { type InterleavingWords, interleavingWords } from "../../i18n/interleaving-words.ts";
 import { handlerLink, scheduleView, serverStates } from "../../views/schedule.ts";
 import type { ScheduleAnswers } from "../../workers/schedules.messages.ts";
 import type { Opening } from "../database/opening.ts";

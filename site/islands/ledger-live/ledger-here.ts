@@ -1,5 +1,5 @@
 import { ledgerFiles } from "receipts:database-files";
-import { openWords } from "../../language/open-words.ts";
+import { openWords } from "../../i18n/open-words.ts";
 import { openPanel } from "../database/open-panel.ts";
 import { defineWidget, pageLanguage } from "../widget/define.ts";
 import { element, fill, line } from "../widget/elements.ts";

@@ -1,5 +1,5 @@
-import { ledgerWords } from "../../language/ledger-words.ts";
-import { liveWords } from "../../language/live-words.ts";
+import { ledgerWords } from "../../i18n/ledger-words.ts";
+import { liveWords } from "../../i18n/live-words.ts";
 import { pageLanguage } from "../widget/define.ts";
 
 export const words = liveWords[pageLanguage];

@@ -1,5 +1,5 @@
 import { decodeRace } from "@receipts/formats/solver/race.ts";
-import { orderWords } from "../../language/order-words.ts";
+import { orderWords } from "../../i18n/order-words.ts";
 import {
   clearestIndex,
   type FinishedOrder,

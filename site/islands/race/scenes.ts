@@ -1,5 +1,5 @@
 import { decodeRace, type Race } from "@receipts/formats/solver/race.ts";
-import type { Language } from "../../language/language.ts";
+import type { Language } from "../../i18n/language.ts";
 import { type ShownRace, shownRace } from "../../views/race/shown-race.ts";
 import { fetchText } from "../widget/load.ts";
 

@@ -1,4 +1,4 @@
-import { rerunWords } from "../../language/rerun-words.ts";
+import { rerunWords } from "../../i18n/rerun-words.ts";
 import { defineWidget, pageLanguage } from "../widget/define.ts";
 import { buttonRow, fill, line, say, statusArea, verdictLine } from "../widget/elements.ts";
 import { createTask } from "../widget/task.ts";

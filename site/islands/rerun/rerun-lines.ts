@@ -1,4 +1,4 @@
-import { rerunWords } from "../../language/rerun-words.ts";
+import { rerunWords } from "../../i18n/rerun-words.ts";
 import { pageLanguage } from "../widget/define.ts";
 import { type Content, downloadLink, element } from "../widget/elements.ts";
 import { failureText } from "../widget/failure.ts";

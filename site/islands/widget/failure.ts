@@ -1,4 +1,4 @@
-import { taskWords } from "../../language/task-words.ts";
+import { taskWords } from "../../i18n/task-words.ts";
 import { pageLanguage } from "./define.ts";
 
 /** Why a task gave no result. */

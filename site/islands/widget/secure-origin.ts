@@ -1,4 +1,4 @@
-import type { Language } from "../../language/language.ts";
+import type { Language } from "../../i18n/language.ts";
 import { pageLanguage } from "./define.ts";
 
 const reasons: Readonly<Record<Language, string>> = {

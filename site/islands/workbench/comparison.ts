@@ -1,5 +1,5 @@
 import { jsonDifferences } from "@receipts/formats/json/json-difference.ts";
-import { workbenchWords } from "../../language/workbench-words.ts";
+import { workbenchWords } from "../../i18n/workbench-words.ts";
 import { type Markup, mark } from "../../markup/markup.ts";
 import { compareBytes } from "../rerun/compare-bytes.ts";
 import { pageLanguage } from "../widget/define.ts";

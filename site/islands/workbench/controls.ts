@@ -1,4 +1,4 @@
-import { workbenchWords } from "../../language/workbench-words.ts";
+import { workbenchWords } from "../../i18n/workbench-words.ts";
 import { pageLanguage, partOf } from "../widget/define.ts";
 import { fill } from "../widget/elements.ts";
 import { ranges, type Settings, wholeIn } from "./settings.ts";

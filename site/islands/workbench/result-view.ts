@@ -1,5 +1,5 @@
-import { admissionWords } from "../../language/admission-words.ts";
-import { workbenchWords } from "../../language/workbench-words.ts";
+import { admissionWords } from "../../i18n/admission-words.ts";
+import { workbenchWords } from "../../i18n/workbench-words.ts";
 import { element, type Markup, mark } from "../../markup/markup.ts";
 import { bands } from "../../views/bands.ts";
 import { priceFigures, type ShowFigure, witnesses, writeRounds } from "../../views/figures.ts";

@@ -1,5 +1,5 @@
-import { admissionWords } from "../../language/admission-words.ts";
-import { workbenchWords } from "../../language/workbench-words.ts";
+import { admissionWords } from "../../i18n/admission-words.ts";
+import { workbenchWords } from "../../i18n/workbench-words.ts";
 import { mark } from "../../markup/markup.ts";
 import { sentence } from "../../views/sentence.ts";
 import type { ShownAdmission } from "../../workers/shown-admission.ts";

@@ -1,4 +1,4 @@
-import { workbenchWords } from "../../language/workbench-words.ts";
+import { workbenchWords } from "../../i18n/workbench-words.ts";
 import { type EditorPanel, editorPanel } from "../editing/editor-panel.ts";
 import { type EditorWorker, editorWorker } from "../editing/editor-worker.ts";
 import { pageLanguage, partOf } from "../widget/define.ts";

@@ -1,4 +1,4 @@
-import { workbenchWords } from "../../language/workbench-words.ts";
+import { workbenchWords } from "../../i18n/workbench-words.ts";
 import { debounced } from "../editing/debounced.ts";
 import type { EditorWorker } from "../editing/editor-worker.ts";
 import { keepInAddress, shareLink } from "../editing/share-link.ts";

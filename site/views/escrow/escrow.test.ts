@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { admissionSchema } from "@receipts/formats/solver/admission.ts";
 import { describe, expect, test } from "vitest";
 import { admit } from "yichus";
-import { languages } from "../../language/language.ts";
+import { languages } from "../../i18n/language.ts";
 import { htmlOf } from "../../markup/html.ts";
 import { batchOf, breakingOrder, decide, type Transfer } from "./decide.ts";
 import { pictureOf, saysOf, verdictOf } from "./no-lock-parts.ts";

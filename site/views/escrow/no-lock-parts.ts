@@ -1,5 +1,5 @@
-import type { Language } from "../../language/language.ts";
-import { type NoLockWords, noLockWords } from "../../language/no-lock-words.ts";
+import type { Language } from "../../i18n/language.ts";
+import { type NoLockWords, noLockWords } from "../../i18n/no-lock-words.ts";
 import { element, type Markup, mark } from "../../markup/markup.ts";
 import { type Account, breakingOrder, type Decided, decide, type Transfer } from "./decide.ts";
 

@@ -1,5 +1,5 @@
-import type { Language } from "../../language/language.ts";
-import { type OrderStory, orderStory, orderWords } from "../../language/order-words.ts";
+import type { Language } from "../../i18n/language.ts";
+import { type OrderStory, orderStory, orderWords } from "../../i18n/order-words.ts";
 import { element, type Markup } from "../../markup/markup.ts";
 import type { FinishedOrder, FinishedStep } from "./finished-orders.ts";
 

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { decodeRace } from "@receipts/formats/solver/race.ts";
 import { describe, expect, test } from "vitest";
-import { languages } from "../../language/language.ts";
+import { languages } from "../../i18n/language.ts";
 import { htmlOf } from "../../markup/html.ts";
 import { clearestIndex, finishedOrders, waitingChangesNothing } from "./finished-orders.ts";
 import { orderPart, orderPartNames } from "./order-parts.ts";

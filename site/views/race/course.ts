@@ -4,8 +4,8 @@ import {
   committedTables,
   type WalkedTurn,
 } from "@receipts/formats/solver/race-walk.ts";
-import type { Watched } from "../../language/race-stories.ts";
-import type { StatementWords } from "../../language/race-words.ts";
+import type { Watched } from "../../i18n/race-stories.ts";
+import type { StatementWords } from "../../i18n/race-words.ts";
 import { leftAt, type Moment, type ShownRace } from "./shown-race.ts";
 
 /** What one transaction did in a turn, in the words of a box. */

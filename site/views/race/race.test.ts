@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { decodeRace, type Race } from "@receipts/formats/solver/race.ts";
 import { turnsAt } from "@receipts/formats/solver/race-walk.ts";
 import { describe, expect, test } from "vitest";
-import { languages } from "../../language/language.ts";
+import { languages } from "../../i18n/language.ts";
 import { htmlOf } from "../../markup/html.ts";
 import { courseOf, standings } from "./course.ts";
 import { type Choices, turnsOf } from "./orders.ts";

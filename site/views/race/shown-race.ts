@@ -5,9 +5,9 @@ import {
   turnsAt,
   type WalkedTurn,
 } from "@receipts/formats/solver/race-walk.ts";
-import type { Language } from "../../language/language.ts";
-import { type RaceStory, raceStory, type Watched } from "../../language/race-stories.ts";
-import { type RaceWords, raceWords } from "../../language/race-words.ts";
+import type { Language } from "../../i18n/language.ts";
+import { type RaceStory, raceStory, type Watched } from "../../i18n/race-stories.ts";
+import { type RaceWords, raceWords } from "../../i18n/race-words.ts";
 import { type Choices, type Numbered, numbered, turnsOf } from "./orders.ts";
 
 /** A race with its texts and precomputed counts. */

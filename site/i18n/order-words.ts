@@ -173,6 +173,6 @@ export const orderWords = { en, ja };
 /** Returns the story of the race whose run ends with this name. Throws where there is none. */
 export function orderStory(language: Language, run: string): OrderStory {
   const story = orderWords[language].stories[run.slice(run.lastIndexOf("/") + 1)];
-  if (story === undefined) throw new Error(`site/language/order-words.ts has no story of ${run}`);
+  if (story === undefined) throw new Error(`site/i18n/order-words.ts has no story of ${run}`);
   return story;
 }
