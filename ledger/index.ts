@@ -1,4 +1,4 @@
-import { failed, on } from "./answers.ts";
+import { failed, on } from "./api/result.ts";
 import { rebuildBalances } from "./audit/rebuild.ts";
 import { verifyLedger } from "./audit/verify.ts";
 import { declareGroups } from "./delivery/apply.ts";
@@ -33,9 +33,6 @@ import type {
 
 // The library interface of evenly. The caller supplies the ledger's location and all timestamps.
 
-// biome-ignore lint/performance/noBarrelFile: this file is what others import, and all that they may.
-export { handOver } from "./handed.ts";
-export { join, migrate, open } from "./opened.ts";
 export {
   add,
   addPeople,
@@ -49,7 +46,10 @@ export {
   settle,
   undo,
   why,
-} from "./told.ts";
+} from "./api/entries.ts";
+export { join, migrate, open } from "./api/open.ts";
+// biome-ignore lint/performance/noBarrelFile: this file is what others import, and all that they may.
+export { handOver } from "./api/outbox.ts";
 export type * from "./types.ts";
 
 /**

@@ -1,7 +1,7 @@
 import type { Event } from "@receipts/formats/ledger/events.ts";
 import { labelSchema } from "@receipts/formats/ledger/events.ts";
 import { isCalendarDate } from "@receipts/formats/ledger/ledger-values.ts";
-import { failed } from "../answers.ts";
+import { failed } from "../api/result.ts";
 import { done } from "../outcome.ts";
 import type { Database } from "../store/database.ts";
 import type { Forgiveness, Paying, Result, Spending, Writing, Written } from "../types.ts";

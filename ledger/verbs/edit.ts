@@ -1,5 +1,5 @@
 import type { Event } from "@receipts/formats/ledger/events.ts";
-import { failed } from "../answers.ts";
+import { failed } from "../api/result.ts";
 import { done } from "../outcome.ts";
 import type { Database } from "../store/database.ts";
 import type { Editing, Result, Writing, Written } from "../types.ts";

@@ -1,6 +1,6 @@
 import { nearest } from "@receipts/command-line/nearest.ts";
 import { inMessage } from "@receipts/formats/text/message-text.ts";
-import { failed } from "../answers.ts";
+import { failed } from "../api/result.ts";
 import { done } from "../outcome.ts";
 import type { Result } from "../types.ts";
 

@@ -1,4 +1,4 @@
-import { failed } from "../answers.ts";
+import { failed } from "../api/result.ts";
 import { done } from "../outcome.ts";
 import type { Session } from "../store/database.ts";
 import { textOf } from "../store/row.ts";

@@ -1,6 +1,6 @@
 import type { Balances } from "@receipts/formats/ledger/balances.ts";
 import { toMinor } from "@receipts/formats/ledger/minor.ts";
-import { failed } from "../answers.ts";
+import { failed } from "../api/result.ts";
 import { convert } from "../money/convert.ts";
 import { exponentOf } from "../money/currency.ts";
 import { done } from "../outcome.ts";

@@ -1,6 +1,6 @@
 import type { Event } from "@receipts/formats/ledger/events.ts";
 import { inMessage } from "@receipts/formats/text/message-text.ts";
-import { failed } from "../answers.ts";
+import { failed } from "../api/result.ts";
 import { readEvent } from "../delivery/relay.ts";
 import { done } from "../outcome.ts";
 import type { Row } from "../store/database.ts";

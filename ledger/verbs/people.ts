@@ -1,7 +1,7 @@
 import type { Group } from "@receipts/formats/ledger/events.ts";
 import { labelSchema } from "@receipts/formats/ledger/events.ts";
 import { inMessage } from "@receipts/formats/text/message-text.ts";
-import { failed } from "../answers.ts";
+import { failed } from "../api/result.ts";
 import { declareGroups } from "../delivery/apply.ts";
 import { done } from "../outcome.ts";
 import { amountText } from "../report/words.ts";

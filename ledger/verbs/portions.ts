@@ -2,7 +2,7 @@ import type { Split } from "@receipts/formats/ledger/events.ts";
 import type { MemberAmount } from "@receipts/formats/ledger/ledger-values.ts";
 import { toMinor } from "@receipts/formats/ledger/minor.ts";
 import { inMessage } from "@receipts/formats/text/message-text.ts";
-import { failed } from "../answers.ts";
+import { failed } from "../api/result.ts";
 import { parseAmount } from "../money/amount.ts";
 import { apportion } from "../money/apportion.ts";
 import { done } from "../outcome.ts";

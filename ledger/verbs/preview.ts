@@ -1,4 +1,4 @@
-import { failed } from "../answers.ts";
+import { failed } from "../api/result.ts";
 import { done, refused } from "../outcome.ts";
 import { attempt } from "../store/attempt.ts";
 import type { Database, Session, TransactionMode } from "../store/database.ts";

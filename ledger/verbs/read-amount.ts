@@ -1,6 +1,6 @@
 import type { Minor } from "@receipts/formats/ledger/minor.ts";
 import { inMessage } from "@receipts/formats/text/message-text.ts";
-import { failed } from "../answers.ts";
+import { failed } from "../api/result.ts";
 import { parseAmount } from "../money/amount.ts";
 import { exponentOf } from "../money/currency.ts";
 import { done } from "../outcome.ts";

@@ -1,7 +1,7 @@
 import type { Balances } from "@receipts/formats/ledger/balances.ts";
 import type { Event } from "@receipts/formats/ledger/events.ts";
 import { toMinor } from "@receipts/formats/ledger/minor.ts";
-import { failed } from "../answers.ts";
+import { failed } from "../api/result.ts";
 import { done } from "../outcome.ts";
 import { readBalances } from "../reads/balances.ts";
 import { type Payment as Settlement, settleUp } from "../reads/settle-up.ts";

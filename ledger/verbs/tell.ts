@@ -1,5 +1,5 @@
 import type { Event, Events } from "@receipts/formats/ledger/events.ts";
-import { failed } from "../answers.ts";
+import { failed } from "../api/result.ts";
 import { apply } from "../delivery/apply.ts";
 import type { Delivery } from "../delivery/deliver.ts";
 import { deliver } from "../delivery/deliver.ts";

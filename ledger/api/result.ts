@@ -1,7 +1,7 @@
-import { refused } from "./outcome.ts";
-import { serverWords } from "./report/database-words.ts";
-import type { Database } from "./store/database.ts";
-import type { Ledger, Result, Where } from "./types.ts";
+import { refused } from "../outcome.ts";
+import { serverWords } from "../report/database-words.ts";
+import type { Database } from "../store/database.ts";
+import type { Ledger, Result, Where } from "../types.ts";
 
 /** The database behind each open ledger, hidden from the library's callers. */
 const databases = new WeakMap<Ledger, Database>();

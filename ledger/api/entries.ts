@@ -1,4 +1,3 @@
-import { on } from "./answers.ts";
 import type {
   Asking,
   Choice,
@@ -16,13 +15,14 @@ import type {
   Spending,
   Writing,
   Written,
-} from "./types.ts";
-import { addExpense, addForgiveness, addPayment } from "./verbs/add.ts";
-import { deleteEntry, undoEntry } from "./verbs/correct.ts";
-import { editEntry } from "./verbs/edit.ts";
-import { addPeople as addPeopleTo, leave as leaveIn, rename as renameIn } from "./verbs/people.ts";
-import { settleGroup } from "./verbs/settle.ts";
-import { explainBalance, readLog } from "./verbs/why.ts";
+} from "../types.ts";
+import { addExpense, addForgiveness, addPayment } from "../verbs/add.ts";
+import { deleteEntry, undoEntry } from "../verbs/correct.ts";
+import { editEntry } from "../verbs/edit.ts";
+import { addPeople as addPeopleTo, leave as leaveIn, rename as renameIn } from "../verbs/people.ts";
+import { settleGroup } from "../verbs/settle.ts";
+import { explainBalance, readLog } from "../verbs/why.ts";
+import { on } from "./result.ts";
 
 // The library functions behind the everyday commands, taking names and amounts as people type them. Each
 // writes its entry and moves the balances atomically.

@@ -1,8 +1,8 @@
-import { failed, on } from "./answers.ts";
-import { checkIds, relayBatch } from "./delivery/outbox.ts";
-import { done } from "./outcome.ts";
-import { foreignWords } from "./report/relay-text.ts";
-import type { Handed, Ledger, Result } from "./types.ts";
+import { checkIds, relayBatch } from "../delivery/outbox.ts";
+import { done } from "../outcome.ts";
+import { foreignWords } from "../report/relay-text.ts";
+import type { Handed, Ledger, Result } from "../types.ts";
+import { failed, on } from "./result.ts";
 
 /**
  * Passes recorded events to your consumer, in order and from where it last stopped, and returns their number.

@@ -1,12 +1,12 @@
-import { answer, failed, keep, placeOf } from "./answers.ts";
-import { migrationSources } from "./migrations/sources.ts";
-import { done } from "./outcome.ts";
-import { findWords, mayNotMigrateWords, migrationWords } from "./report/database-words.ts";
-import type { Database } from "./store/database.ts";
-import { findLedger } from "./store/find-ledger.ts";
-import { migrate as migrateDatabase } from "./store/migrate.ts";
-import { SQL_STATE, sqlStateOf } from "./store/sql-state.ts";
-import type { Client, Ledger, Result, Where } from "./types.ts";
+import { migrationSources } from "../migrations/sources.ts";
+import { done } from "../outcome.ts";
+import { findWords, mayNotMigrateWords, migrationWords } from "../report/database-words.ts";
+import type { Database } from "../store/database.ts";
+import { findLedger } from "../store/find-ledger.ts";
+import { migrate as migrateDatabase } from "../store/migrate.ts";
+import { SQL_STATE, sqlStateOf } from "../store/sql-state.ts";
+import type { Client, Ledger, Result, Where } from "../types.ts";
+import { answer, failed, keep, placeOf } from "./result.ts";
 
 /**
  * Opens an existing ledger without migrating it, or a new one in memory.
@@ -39,7 +39,7 @@ export async function open(where: Where): Promise<Result<Ledger>> {
  *     await client.query("commit");
  */
 export async function join(client: Client): Promise<Ledger> {
-  const { joining } = await import("./store/postgres.ts");
+  const { joining } = await import("../store/postgres.ts");
   const ledger: Ledger = { close: async () => undefined };
   keep(ledger, joining(client));
   return ledger;
@@ -63,11 +63,11 @@ export async function migrate(where: Where): Promise<Result<readonly string[]>> 
 
 async function openAt(where: Where, use: "read" | "make"): Promise<Result<Database>> {
   if ("memory" in where) {
-    const { openPglite } = await import("./store/pglite.ts");
+    const { openPglite } = await import("../store/pglite.ts");
     return done(await openPglite());
   }
   // Loaded on demand, because it needs Node.
-  const { openPlace } = await import("./commands/open-place.ts");
+  const { openPlace } = await import("../commands/open-place.ts");
   const place = "server" in where ? { database: where.server } : { data: where.folder };
   const opened = await openPlace(place, use);
   if (opened.ok) return opened;
