@@ -2,6 +2,7 @@ import { access, constants, readFile, writeFile } from "node:fs/promises";
 import { loadavg } from "node:os";
 import path from "node:path";
 import { parseArgs } from "node:util";
+import { complain, say } from "@receipts/command-line/terminal.ts";
 import {
   type Benchmark,
   benchmarkSubjects,
@@ -9,7 +10,6 @@ import {
   encodeBenchmark,
 } from "@receipts/formats/site/benchmark.ts";
 import { commitOf, machine } from "receipts/runs/machine.ts";
-import { complain, say } from "receipts/terminal.ts";
 import { installations } from "../scripts/servers/postgres.ts";
 import { compare, comparisonText } from "./harness/compare.ts";
 import { measureAll } from "./harness/measure.ts";

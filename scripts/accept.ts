@@ -1,6 +1,6 @@
+import { complain, say } from "@receipts/command-line/terminal.ts";
 import { accept, isWorkflow } from "receipts/commands/accept.ts";
 import { UnreadableManifest } from "receipts/runs/manifest-file.ts";
-import { complain, say } from "receipts/terminal.ts";
 import { readArguments } from "./arguments.ts";
 import { provided } from "./programs/provided.ts";
 

@@ -1,5 +1,5 @@
 import { type ParseArgsConfig, parseArgs } from "node:util";
-import { complain } from "receipts/terminal.ts";
+import { complain } from "@receipts/command-line/terminal.ts";
 
 /**
  * Returns the arguments of the npm script of this name. Ends the process with one sentence and status 2 when the

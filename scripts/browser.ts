@@ -1,6 +1,6 @@
 import { accessSync, constants } from "node:fs";
 import path from "node:path";
-import { say } from "receipts/terminal.ts";
+import { say } from "@receipts/command-line/terminal.ts";
 import { installPackages } from "./debian-packages.ts";
 
 /** A browser that the tests drive: what its program may be called, and how to have one. */

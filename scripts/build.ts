@@ -1,6 +1,7 @@
 import { mkdir, rm, writeFile } from "node:fs/promises";
 import path from "node:path";
 import * as core from "@actions/core";
+import { complain, say } from "@receipts/command-line/terminal.ts";
 import { encodeBuilders } from "@receipts/formats/engine/builders.ts";
 import { encodeDeployDiff } from "@receipts/formats/engine/deploy-diff.ts";
 import { writeAttestInputs } from "receipts/attest/write-inputs.ts";
@@ -21,7 +22,6 @@ import { followed } from "receipts/runs/progress.ts";
 import { canPublish, explanation, reportToWorkflow, tally } from "receipts/runs/report.ts";
 import { type Rerun, rerunAll, writeAll } from "receipts/runs/rerun-all.ts";
 import { joinShards } from "receipts/runs/shards.ts";
-import { complain, say } from "receipts/terminal.ts";
 import { readArguments } from "./arguments.ts";
 import { checkSite, type SiteProblem } from "./pages/check-site.ts";
 import { type KeptFiles, keepFiles } from "./pages/kept-files.ts";

@@ -1,5 +1,5 @@
 import { spawnSync } from "node:child_process";
-import { say } from "receipts/terminal.ts";
+import { say } from "@receipts/command-line/terminal.ts";
 import { checks, programOf } from "./checks/list.ts";
 import { inRoot } from "./paths.ts";
 

@@ -1,7 +1,7 @@
 import { type SpawnOptions, spawn, spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, readdirSync, rmSync } from "node:fs";
 import path from "node:path";
-import { complain } from "receipts/terminal.ts";
+import { complain } from "@receipts/command-line/terminal.ts";
 
 /** Returns whether this process may run apt-get: as root, or through a `sudo` that needs no password. */
 export function canInstallPackages(): boolean {

@@ -1,6 +1,6 @@
 import { readFile, writeFile } from "node:fs/promises";
 import { createRequire } from "node:module";
-import { say } from "receipts/terminal.ts";
+import { say } from "@receipts/command-line/terminal.ts";
 import subsetFont from "subset-font";
 import { inRoot } from "./paths.ts";
 

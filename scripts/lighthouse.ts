@@ -2,7 +2,7 @@ import { execFile } from "node:child_process";
 import { mkdir, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { promisify } from "node:util";
-import { complain, say } from "receipts/terminal.ts";
+import { complain, say } from "@receipts/command-line/terminal.ts";
 import { z } from "zod";
 import { readArguments } from "./arguments.ts";
 import { findOrInstallBrowser } from "./browser.ts";

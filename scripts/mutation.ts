@@ -1,6 +1,6 @@
 import { spawn } from "node:child_process";
 import { mkdirSync, writeFileSync } from "node:fs";
-import { complain, say } from "receipts/terminal.ts";
+import { complain, say } from "@receipts/command-line/terminal.ts";
 import { readArguments } from "./arguments.ts";
 import { type KernelOnDisk, kernels, readKernel } from "./mutation/kernels.ts";
 import {

@@ -1,5 +1,5 @@
 import { mkdir, writeFile } from "node:fs/promises";
-import { say } from "receipts/terminal.ts";
+import { say } from "@receipts/command-line/terminal.ts";
 import { readArguments } from "./arguments.ts";
 import { astroPackage } from "./pack/astro-package.ts";
 import { enginePackage } from "./pack/engine-package.ts";

@@ -1,7 +1,7 @@
+import { complain, say } from "@receipts/command-line/terminal.ts";
 import { rerun } from "receipts/commands/rerun.ts";
 import { UnreadableManifest } from "receipts/runs/manifest-file.ts";
 import { readShard } from "receipts/runs/selection.ts";
-import { complain, say } from "receipts/terminal.ts";
 import { readArguments } from "./arguments.ts";
 import { provided } from "./programs/provided.ts";
 

@@ -1,5 +1,5 @@
 import { spawnSync } from "node:child_process";
-import { say } from "receipts/terminal.ts";
+import { say } from "@receipts/command-line/terminal.ts";
 import { chromium, findBrowser, firefox } from "./browser.ts";
 import { endService, installPackages, unpackPackages } from "./debian-packages.ts";
 import { findNginx, unpackedNginx } from "./servers/nginx.ts";

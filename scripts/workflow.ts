@@ -1,8 +1,8 @@
 import { chmodSync, mkdirSync, mkdtempSync, rmSync } from "node:fs";
 import os from "node:os";
 import path from "node:path";
-import { removeAfterUs } from "receipts/runs/left-behind.ts";
-import { complain, say } from "receipts/terminal.ts";
+import { complain, say } from "@receipts/command-line/terminal.ts";
+import { removeAfterUs } from "@receipts/disk/cleanup-on-exit.ts";
 import { readArguments } from "./arguments.ts";
 import { dryRun } from "./workflow/dry-run.ts";
 import { workflowNames } from "./workflow/workflow-file.ts";

@@ -4,7 +4,7 @@ import os from "node:os";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
 import { encodeManifest, type Run } from "@receipts/formats/engine/manifest.ts";
-import type { State } from "receipts/workflow/mock-github.ts";
+import type { State } from "receipts/workflow/mock-github.testing.ts";
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { parse } from "yaml";
 import { findActionlint, lintWorkflows } from "../scripts/actionlint.ts";
@@ -17,9 +17,13 @@ import { readAction } from "../scripts/workflow/workflow-file.ts";
 const root = path.resolve(import.meta.dirname, "..");
 const scratch = mkdtempSync(path.join(os.tmpdir(), "receipts-action-"));
 const project = path.join(scratch, "project");
-const github = spawn(process.execPath, [path.join(root, "engine/workflow/mock-github.ts")], {
-  stdio: ["ignore", "pipe", "inherit"],
-});
+const github = spawn(
+  process.execPath,
+  [path.join(root, "engine/workflow/mock-github.testing.ts")],
+  {
+    stdio: ["ignore", "pipe", "inherit"],
+  },
+);
 let api = "";
 
 beforeAll(async () => {

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import path from "node:path";
+import { complain, say } from "@receipts/command-line/terminal.ts";
 import { encodeRace } from "@receipts/formats/solver/race.ts";
-import { complain, say } from "receipts/terminal.ts";
 import { readArguments } from "../scripts/arguments.ts";
 import { inRoot } from "../scripts/paths.ts";
 import { parseRaceFile } from "../solver/race/file/parse-file.ts";

@@ -1,5 +1,5 @@
+import { complain } from "@receipts/command-line/terminal.ts";
 import type { BenchmarkFigure } from "@receipts/formats/site/benchmark.ts";
-import { complain } from "receipts/terminal.ts";
 import type { Watcher } from "./measure.ts";
 
 type Terminal = { readonly isTTY?: boolean; readonly write: (text: string) => unknown };

@@ -11,7 +11,7 @@ import { publishCopy } from "../publishing/copy.testing.ts";
 import { rowOf } from "../runs/compare.ts";
 import { sha256 } from "../runs/differences.ts";
 import { nothingProvided } from "../runs/starting/provided.ts";
-import { type MockAuthority, mockAuthority, type Statement } from "./mock-authority.ts";
+import { type MockAuthority, mockAuthority, type Statement } from "./mock-authority.testing.ts";
 import {
   pinningFiles,
   provenanceType,

@@ -1,8 +1,8 @@
 import { mkdtemp, rm } from "node:fs/promises";
 import os from "node:os";
 import path from "node:path";
+import { removeAfterUs } from "@receipts/disk/cleanup-on-exit.ts";
 import { decodeManifest, type Manifest, type Run } from "@receipts/formats/engine/manifest.ts";
-import { removeAfterUs } from "../runs/left-behind.ts";
 import { Unavailable } from "../runs/requirements.ts";
 import { inParallel } from "../runs/rerun-all.ts";
 import { longestFirst } from "../runs/selection.ts";

@@ -1,5 +1,6 @@
 import { mkdir, writeFile } from "node:fs/promises";
 import path from "node:path";
+import { complain, say } from "@receipts/command-line/terminal.ts";
 import { encodeManifest } from "@receipts/formats/engine/manifest.ts";
 import { changesOf, type RunChange } from "../accepting/changes.ts";
 import { changesMarkdown } from "../accepting/markdown.ts";
@@ -10,7 +11,6 @@ import { writeAccepted } from "../runs/accepted.ts";
 import { explanation, progressLine } from "../runs/report.ts";
 import { rerunAll } from "../runs/rerun-all.ts";
 import type { Provided } from "../runs/starting/provided.ts";
-import { complain, say } from "../terminal.ts";
 
 const pagePath = "build/accepted.html";
 const markdownPath = "build/accepted.md";

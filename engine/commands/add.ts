@@ -1,5 +1,6 @@
 import { writeFile } from "node:fs/promises";
 import path from "node:path";
+import { say } from "@receipts/command-line/terminal.ts";
 import { CannotRun } from "@receipts/command-line/world.ts";
 import { encodeManifest, type Run } from "@receipts/formats/engine/manifest.ts";
 import { CannotPropose, type Proposal, proposeRun } from "../adding/propose-run.ts";
@@ -7,7 +8,6 @@ import { inRoot, manifestPath, root } from "../project.ts";
 import { providedByProject } from "../runs/provided-by-project.ts";
 import { Unavailable } from "../runs/requirements.ts";
 import { rerunAll } from "../runs/rerun-all.ts";
-import { say } from "../terminal.ts";
 import { projectManifest } from "./project-manifest.ts";
 
 export type AddOptions = {

@@ -1,8 +1,8 @@
+import { complain } from "@receipts/command-line/terminal.ts";
 import { CannotRun } from "@receipts/command-line/world.ts";
 import { auditText, placeOf, trustedDigests } from "../audit/audit.mjs";
 import { auditFurther } from "../audit/audit-further.ts";
 import { providedByProject } from "../runs/provided-by-project.ts";
-import { complain } from "../terminal.ts";
 
 export type AuditOptions = {
   readonly rerun: boolean;

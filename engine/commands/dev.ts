@@ -1,3 +1,4 @@
+import { complain, say } from "@receipts/command-line/terminal.ts";
 import { readersOf, rerunEdited, staleRuns } from "../developing/rerun-edited.ts";
 import { watchFiles } from "../developing/watch-files.ts";
 import { manifestPath } from "../project.ts";
@@ -5,7 +6,6 @@ import type { Judged } from "../runs/compare.ts";
 import { readManifest } from "../runs/manifest-file.ts";
 import { providedByProject } from "../runs/provided-by-project.ts";
 import { explanation, progressLine } from "../runs/report.ts";
-import { complain, say } from "../terminal.ts";
 import { projectManifest } from "./project-manifest.ts";
 
 /** Executes runs whenever a file changes that they read, until it is stopped. */

@@ -1,10 +1,10 @@
 import { existsSync, readFileSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import path from "node:path";
+import { say } from "@receipts/command-line/terminal.ts";
 import { CannotRun } from "@receipts/command-line/world.ts";
 import { encodeManifest } from "@receipts/formats/engine/manifest.ts";
 import { artifactsFolder, manifestPath } from "../project.ts";
-import { say } from "../terminal.ts";
 
 const next = `
 A run is a command whose result you want to show. Type it as you always do, after its name:

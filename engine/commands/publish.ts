@@ -1,9 +1,9 @@
 import { existsSync } from "node:fs";
 import path from "node:path";
+import { complain, say } from "@receipts/command-line/terminal.ts";
 import { CannotRun } from "@receipts/command-line/world.ts";
 import { NotGood, publishInto, refresh } from "../index.ts";
 import { ownFolders } from "../publishing/publish.ts";
-import { complain, say } from "../terminal.ts";
 import { projectManifest } from "./project-manifest.ts";
 
 /** Throws `CannotRun` when a folder has something of the user's where results would go. */

@@ -1,4 +1,5 @@
 import { writeFile } from "node:fs/promises";
+import { complain, say } from "@receipts/command-line/terminal.ts";
 import { encodeBuilders } from "@receipts/formats/engine/builders.ts";
 import { encodeRerunReport } from "@receipts/formats/engine/rerun-report.ts";
 import { checkMarkedFiles } from "../markdown/marked-files.ts";
@@ -10,7 +11,6 @@ import { rerunAll } from "../runs/rerun-all.ts";
 import { type Selection, selected } from "../runs/selection.ts";
 import { saveShard } from "../runs/shards.ts";
 import type { Provided } from "../runs/starting/provided.ts";
-import { complain, say } from "../terminal.ts";
 
 type Options = {
   readonly provided: Provided;

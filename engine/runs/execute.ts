@@ -4,9 +4,9 @@ import os from "node:os";
 import path from "node:path";
 import { Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
+import { endAfterUs, removeAfterUs } from "@receipts/disk/cleanup-on-exit.ts";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { root } from "../project.ts";
-import { endAfterUs, removeAfterUs } from "./left-behind.ts";
 import { launchOf, type Place, type Surroundings } from "./starting/launch.ts";
 import type { Guard, Program } from "./starting/program.ts";
 

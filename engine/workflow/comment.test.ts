@@ -2,7 +2,7 @@ import { type ChildProcess, spawn } from "node:child_process";
 import path from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { commentMax, mark, Refused, whyRefused, writeComment } from "./comment.ts";
-import type { Comment, Failure, State } from "./mock-github.ts";
+import type { Comment, Failure, State } from "./mock-github.testing.ts";
 
 let github: ChildProcess;
 let api = "";

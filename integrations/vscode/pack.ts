@@ -1,6 +1,6 @@
 import { mkdir, writeFile } from "node:fs/promises";
 import path from "node:path";
-import { say } from "receipts/terminal.ts";
+import { say } from "@receipts/command-line/terminal.ts";
 import { readArguments } from "../../scripts/arguments.ts";
 import { inRoot } from "../../scripts/paths.ts";
 import { packExtension } from "./archive.ts";

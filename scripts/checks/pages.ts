@@ -1,8 +1,8 @@
 import { spawnSync } from "node:child_process";
 import { globSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import path from "node:path";
+import { complain } from "@receipts/command-line/terminal.ts";
 import { sync } from "astro";
-import { complain } from "receipts/terminal.ts";
 import { inRoot } from "../paths.ts";
 import { compiler, oneChecker } from "./list.ts";
 import { placed, type TypedFile, typedPage } from "./typed-page.ts";

@@ -1,7 +1,7 @@
 import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
-import { say } from "receipts/terminal.ts";
+import { say } from "@receipts/command-line/terminal.ts";
 import { inRoot } from "../paths.ts";
 
 // Packages that only one command needs are left out of the main install. They have a separate folder

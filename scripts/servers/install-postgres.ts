@@ -1,12 +1,12 @@
 import { statSync } from "node:fs";
 import path from "node:path";
+import { say } from "@receipts/command-line/terminal.ts";
 import {
   binDirVariable,
   cachedPrefix,
   findInstallation,
   type Installation,
 } from "@receipts/postgres/installations.ts";
-import { say } from "receipts/terminal.ts";
 import { hasMicromamba, installCondaPackage } from "../conda-packages.ts";
 import { canInstallPackages, endService, installPackages } from "../debian-packages.ts";
 import { inRoot } from "../paths.ts";

@@ -4,7 +4,7 @@ import { existsSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "nod
 import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { endAfterUs, removeAfterUs } from "receipts/runs/left-behind.ts";
+import { endAfterUs, removeAfterUs } from "@receipts/disk/cleanup-on-exit.ts";
 import { inRoot } from "../paths.ts";
 
 /** Debian's packages are unpacked here: installed, they would start a server for the whole machine. */

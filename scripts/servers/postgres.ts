@@ -15,8 +15,8 @@ import {
 } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { endAfterUs, removeAfterUs } from "@receipts/disk/cleanup-on-exit.ts";
 import { findInstallations, type Installation } from "@receipts/postgres/installations.ts";
-import { endAfterUs, removeAfterUs } from "receipts/runs/left-behind.ts";
 import { keptCluster } from "./kept-cluster.ts";
 
 export type Server = {

@@ -11,9 +11,9 @@ import {
 import { tmpdir } from "node:os";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
+import { complain, say } from "@receipts/command-line/terminal.ts";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { Unavailable } from "receipts/runs/requirements.ts";
-import { complain, say } from "receipts/terminal.ts";
 import { openRequirements } from "../servers/requirements.ts";
 import { digestOfFiles, type ProgramBuild } from "./program-build.ts";
 
