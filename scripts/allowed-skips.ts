@@ -21,7 +21,7 @@ export type AllowedSkip = {
 
 /** The only tests that may be skipped in CI. */
 export const allowedSkips: readonly AllowedSkip[] = [
-  ...["tests/workflows.test.ts", "tests/action.test.ts"].map((file) => ({
+  ...["tests/deploy/workflows.test.ts", "tests/deploy/action.test.ts"].map((file) => ({
     file,
     title: /actionlint/,
     reason: "Debian does not package actionlint, and conda-forge needs micromamba.",
@@ -50,7 +50,7 @@ export const allowedSkips: readonly AllowedSkip[] = [
     when: ({ hasSysAdmin }) => !hasSysAdmin,
   },
   {
-    file: "tests/faults.test.ts",
+    file: "tests/faults/faults.test.ts",
     title: /^disk: /,
     reason: "Root in a container may not mount the small disk. Other users mount it with sudo.",
     when: ({ isRoot, hasSysAdmin }) => isRoot && !hasSysAdmin,

@@ -66,8 +66,8 @@ const allowed = "0 passed, 0 failed, 1 skipped";
 const refused = "0 passed, 1 failed";
 
 test.for([
-  ["tests/action.test.ts", "actionlint accepts it", withoutPrograms, githubRunner],
-  ["tests/faults.test.ts", "disk: nothing is lost", container, githubRunner],
+  ["tests/deploy/action.test.ts", "actionlint accepts it", withoutPrograms, githubRunner],
+  ["tests/faults/faults.test.ts", "disk: nothing is lost", container, githubRunner],
   ["ledger/commands/folder-lock.test.ts", "two containers on one volume: x", container, debianRoot],
   [
     "engine/runs/starting/starting.test.ts",
@@ -86,7 +86,7 @@ test("an entry does not cover another file, another title or a todo", () => {
   const file = "solver/race/race.test.ts";
   const title = "another PostgreSQL of this machine gives the same bytes";
   expect(lineFor(file, title, debianRoot)).toBe(allowed);
-  expect(lineFor("tests/faults.test.ts", title, debianRoot)).toBe(refused);
+  expect(lineFor("tests/faults/faults.test.ts", title, debianRoot)).toBe(refused);
   expect(lineFor(file, "another test", debianRoot)).toBe(refused);
   expect(lineFor(file, title, debianRoot, "todo")).toBe(refused);
 });
@@ -100,7 +100,7 @@ test.for([
   [{ CI: "true" }, [], true],
   [{ CI: "true" }, ["ledger/store"], true],
   [{ CI: "true" }, ["-t", "one test"], false],
-  [{ CI: "true" }, ["tests/faults.test.ts:12"], false],
+  [{ CI: "true" }, ["tests/faults/faults.test.ts:12"], false],
 ] as const)("with environment %j and arguments %j, skips are forbidden: %s", ([env, args, is]) => {
   expect(forbidsSkips(env, args)).toBe(is);
 });

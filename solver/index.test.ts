@@ -15,7 +15,7 @@ const transfer = (id: string, amount: number | bigint | string) => ({
   input: { source: "A", target: "B", amount },
 });
 
-// tests/packages.test.ts checks its types, against those that the package ships.
+// tests/packages/packages.test.ts checks its types, against those that the package ships.
 test("the example of PACKAGE.md prints what is said below it", () => {
   mkdirSync("build", { recursive: true });
   const folder = mkdtempSync("build/yichus-door-");

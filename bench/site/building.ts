@@ -1,6 +1,6 @@
 import { appendFileSync, rmSync } from "node:fs";
 import path from "node:path";
-import type { Copy } from "../../tests/copy-of-repository.ts";
+import type { Copy } from "../../tests/support/copy-of-repository.ts";
 import type { Found, Part, Sample } from "../harness/part.ts";
 import { clockTime } from "../harness/timing.ts";
 import { run, sharedCopy } from "./copy.ts";

@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import path from "node:path";
-import { type Copy, copyOfRepository } from "../../tests/copy-of-repository.ts";
+import { type Copy, copyOfRepository } from "../../tests/support/copy-of-repository.ts";
 
 let copy: Copy | undefined;
 

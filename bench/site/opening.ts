@@ -1,7 +1,7 @@
 import type { Browser } from "playwright-core";
 import { installations, startServer } from "../../scripts/servers/postgres.ts";
-import { openBrowser } from "../../tests/browser.ts";
-import { serveSite } from "../../tests/static-server.ts";
+import { openBrowser } from "../../tests/site/support/browser.ts";
+import { serveSite } from "../../tests/site/support/static-server.ts";
 import { type Found, Missing, type Part, type Sample } from "../harness/part.ts";
 import { clockTime } from "../harness/timing.ts";
 import { builtSite } from "./copy.ts";

@@ -1,6 +1,6 @@
 import type { Browser, Page } from "playwright-core";
-import { openBrowser } from "../../tests/browser.ts";
-import { serveSite } from "../../tests/static-server.ts";
+import { openBrowser } from "../../tests/site/support/browser.ts";
+import { serveSite } from "../../tests/site/support/static-server.ts";
 import { type Found, Missing, type Part, type Sample } from "../harness/part.ts";
 import { builtSite } from "./copy.ts";
 

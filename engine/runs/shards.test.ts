@@ -3,7 +3,7 @@ import os from "node:os";
 import path from "node:path";
 import type { Manifest } from "@receipts/formats/engine/manifest.ts";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { acceptedExecution } from "../../tests/accepted-execution.ts";
+import { acceptedExecution } from "../../tests/support/accepted-execution.ts";
 import type { Execution } from "./execute.ts";
 import { readManifest } from "./manifest-file.ts";
 import { selected } from "./selection.ts";

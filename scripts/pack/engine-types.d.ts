@@ -1,5 +1,5 @@
 // The types of the `receipts` package. Generated declarations would expose the engine's internals and depend on zod,
-// so these are written out, and tests/engine-package.test.ts has the compiler compare them with engine/index.ts.
+// so these are written out, and tests/packages/engine-package.test.ts has the compiler compare them with engine/index.ts.
 
 /** The result of `refresh`. Pass it to `publishInto` unchanged. */
 export type Rerun = {

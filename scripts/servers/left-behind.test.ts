@@ -55,10 +55,10 @@ function processesWith(text: string): readonly string[] {
 describe.skipIf(!existsSync("/proc/self/cmdline"))("a stopped command leaves nothing", () => {
   const stopped: readonly (readonly [NodeJS.Signals, readonly string[]])[] = [
     ["SIGINT", ["scripts/audit.ts", copyWith(found), "--rerun"]],
-    ["SIGHUP", ["tests/simulate.ts", "--seeds", "1000"]],
+    ["SIGHUP", ["tests/faults/simulate.ts", "--seeds", "1000"]],
     // The runner kills its own processes then, which have started the servers.
     ["SIGTERM", ["node_modules/vitest/vitest.mjs", "run", "scripts/servers/postgres.test.ts"]],
-    ["SIGKILL", ["tests/simulate.ts", "--faults", "line"]],
+    ["SIGKILL", ["tests/faults/simulate.ts", "--faults", "line"]],
   ];
 
   test.for(stopped)("%s: %o", async ([signal, args]) => {

@@ -27,7 +27,7 @@ describe("what a browser writes is what was accepted", () => {
     expect(others.map(({ id }) => id)).toEqual(["language/library"]);
   });
 
-  // tests/site-audit-page.test.ts repeats all of them in a browser, so the one slow run is left to it.
+  // tests/site/audit-page.test.ts repeats all of them in a browser, so the one slow run is left to it.
   const quick = ours.filter(({ id, browser }) => browser && id !== "language/conformance");
 
   test("there are runs to compare", () => expect(quick).not.toEqual([]));

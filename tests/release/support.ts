@@ -14,9 +14,9 @@ import { yichusInShell } from "../../solver/shell-commands.ts";
 // The only file in this directory that imports from the rest of the repository. When code moves, change this file
 // and leave the tests as they are.
 
-export { base, builtBytes, builtFiles } from "../built-site.ts";
-export { openedSite } from "../opened-site.ts";
-export { sharedTab } from "../shared-tab.ts";
+export { openedSite } from "../site/support/opened-site.ts";
+export { sharedTab } from "../site/support/shared-tab.ts";
+export { base, builtBytes, builtFiles } from "../support/built-site.ts";
 
 /** For each package name, a function that packs the current sources as `npm run pack` does. */
 export const packers = {

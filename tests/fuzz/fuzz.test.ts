@@ -1,0 +1,18 @@
+import { expect, test } from "vitest";
+import { fuzz } from "./subject.ts";
+import { subjects } from "./subjects.ts";
+
+// The same inputs on every machine; the nightly workflow tries new ones with `npm run fuzz`.
+const seeds = [1986, 715_070_056];
+
+test.each(subjects)(
+  "$name: a whole result or one clear error, whatever the input",
+  async (subject) => {
+    for (const seed of seeds) {
+      const { taken, refused, failure } = await fuzz(subject, { runs: subject.fewRuns, seed });
+      expect(failure, `seed ${seed}`).toBeNull();
+      expect(taken, "no input was near enough to be taken").toBeGreaterThan(0);
+      expect(refused).toBeGreaterThan(0);
+    }
+  },
+);

@@ -1,0 +1,90 @@
+import { execFileSync, spawnSync } from "node:child_process";
+import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import type * as Engine from "receipts";
+import { afterAll, beforeAll, expect, expectTypeOf, test } from "vitest";
+import { enginePackage } from "../../scripts/pack/engine-package.ts";
+import type * as Declared from "../../scripts/pack/engine-types.d.ts";
+
+// The engine, installed from its package into an empty folder, over programs that are not ours: Python, a
+// pipeline of a shell, and C that is compiled first.
+
+let folder = "";
+beforeAll(async () => {
+  folder = mkdtempSync(path.join(tmpdir(), "engine-installed-"));
+  writeFileSync(path.join(folder, "package.json"), "{}\n");
+  writeFileSync(path.join(folder, "receipts.tgz"), (await enginePackage()).bytes);
+  const options = ["--no-audit", "--no-fund", "--offline"];
+  execFileSync("npm", ["install", ...options, "./receipts.tgz"], { cwd: folder, stdio: "ignore" });
+});
+afterAll(() => rmSync(folder, { recursive: true, force: true }));
+
+function typed(script: string) {
+  const { CI: _ci, GITHUB_ACTIONS: _actions, ...env } = process.env;
+  const bin = path.join(folder, "node_modules", ".bin");
+  const search = [bin, path.dirname(process.execPath), env["PATH"]].join(path.delimiter);
+  const options = { cwd: folder, encoding: "utf8", env: { ...env, PATH: search } } as const;
+  const { status, stdout, stderr } = spawnSync("sh", ["-e", "-c", script], options);
+  return { status, said: `${stdout}${stderr}` };
+}
+
+test("does what its README shows, and refuses a changed cell as it says there", () => {
+  const home = path.join(folder, "node_modules", "receipts");
+  const readme = readFileSync(path.join(home, "README.md"), "utf8");
+  cpSync(path.join(home, "example"), folder, { recursive: true });
+  const script = /```sh\n([\s\S]*?)```/.exec(readme)?.[1] ?? "exit 9";
+  expect(typed(script)).toMatchObject({
+    status: 0,
+    said: expect.stringContaining("3 runs, 3 good"),
+  });
+
+  const table = path.join(folder, "cities.csv");
+  writeFileSync(table, readFileSync(table, "utf8").replace("345070", "345071"));
+  const { status, said } = typed("receipts rerun");
+  expect(status).toBe(1);
+  const promised = readme.split("\n").filter((line) => /^ {2,}\/people|^ {2}If this/.test(line));
+  expect(promised).toHaveLength(2);
+  for (const line of promised) expect(said).toContain(line);
+});
+
+test("a program that imports every export of receipts compiles without other packages", () => {
+  const program = `import { mayReuse, NotGood, publishInto, refresh } from "receipts";
+    const rerun = await refresh({ all: !mayReuse({}), tell: (line) => line.trim() });
+    export const { files } = await publishInto("dist", rerun, { startedOn: new Date() });
+    export const error: Error = new NotGood(rerun.judged[0]?.verdict);
+    // @ts-expect-error A Rerun has internal fields.
+    await publishInto("dist", { judged: [] }, { startedOn: new Date() });`;
+  writeFileSync(path.join(folder, "program.mts"), program);
+  const compiler = path.resolve("node_modules/typescript-native/bin/tsc");
+  const options = "--noEmit --strict --checkers 1 --lib es2022 --module nodenext";
+  expect(typed(`node '${compiler}' ${options} program.mts`)).toEqual({ status: 0, said: "" });
+
+  // `npm run check` fails here when the shipped declarations and engine/index.ts differ.
+  type Ours = typeof Engine;
+  type Shipped = typeof Declared;
+  expectTypeOf<keyof Shipped>().toEqualTypeOf<keyof Ours>();
+  expectTypeOf<Engine.Rerun>().toExtend<Declared.Rerun>();
+  expectTypeOf<Declared.Published>().toEqualTypeOf<Engine.Published>();
+  expectTypeOf<Parameters<Shipped["refresh"]>>().toEqualTypeOf<Parameters<Ours["refresh"]>>();
+  expectTypeOf<Parameters<Shipped["publishInto"]>[2]>().toEqualTypeOf<
+    Parameters<Ours["publishInto"]>[2]
+  >();
+  expectTypeOf<Ours["mayReuse"]>().toExtend<Shipped["mayReuse"]>();
+});
+
+test("receipts refuses a Node older than its engines field in one sentence", () => {
+  const manifest = readFileSync(path.join(folder, "node_modules/receipts/package.json"), "utf8");
+  expect(JSON.parse(manifest).engines).toEqual({ node: ">=20.12" });
+  const asNode = (version: string) => {
+    const pretend = `Object.defineProperty(process.versions, "node", { value: "${version}" });`;
+    writeFileSync(path.join(folder, "pretend.cjs"), pretend);
+    return typed("node --require ./pretend.cjs node_modules/.bin/receipts --version");
+  };
+  expect(asNode("20.9.0")).toEqual({
+    status: 2,
+    said: "receipts needs Node 20.12 or newer, and this is Node 20.9.0.\n",
+  });
+  expect(asNode("20.12.0").status).toBe(0);
+  expect(asNode("22.0.0").status).toBe(0);
+});

@@ -1,0 +1,109 @@
+import { execFileSync } from "node:child_process";
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  realpathSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
+import os from "node:os";
+import path from "node:path";
+import { afterAll, expect, test } from "vitest";
+
+const root = path.resolve(import.meta.dirname, "../..");
+const scratch = realpathSync(mkdtempSync(path.join(os.tmpdir(), "receipts-from-git-")));
+afterAll(() => rmSync(scratch, { recursive: true, force: true }));
+
+/** What the programs are not bundled from. Its tools would take npm a minute more. */
+const unneeded = ["accepted", "bench", "content", "site", "tests"];
+const unneededWorkspaces = ["integrations/astro", "scripts/dependencies/machine"];
+
+function repository(): string {
+  const folder = path.join(scratch, "repository");
+  const git = (...args: readonly string[]) =>
+    execFileSync("git", ["-c", "user.name=Test", "-c", "user.email=test@example.com", ...args], {
+      cwd: folder,
+      stdio: ["ignore", "ignore", "inherit"],
+    });
+  const listed = execFileSync(
+    "git",
+    [
+      "ls-files",
+      "-z",
+      "--cached",
+      "--others",
+      "--exclude-standard",
+      ".",
+      ...unneeded.map((name) => `:!${name}`),
+    ],
+    {
+      cwd: root,
+      encoding: "utf8",
+    },
+  );
+  for (const file of listed.split("\0").filter((each) => existsSync(path.join(root, each)))) {
+    if (file !== "") cpSync(path.join(root, file), path.join(folder, file));
+  }
+  const manifest = JSON.parse(readFileSync(path.join(root, "package.json"), "utf8"));
+  manifest.devDependencies = { esbuild: manifest.devDependencies.esbuild };
+  manifest.workspaces = manifest.workspaces.filter(
+    (name: string) => !unneededWorkspaces.includes(name),
+  );
+  writeFileSync(path.join(folder, "package.json"), JSON.stringify(manifest));
+  git("init", "--quiet");
+  git("config", "core.compression", "0");
+  git("add", "--all", "--force");
+  git("commit", "--quiet", "--message", "All");
+  return folder;
+}
+
+test("npm installs three working programs from the address of the repository", () => {
+  const folder = path.join(scratch, "empty");
+  mkdirSync(folder);
+  const run = (program: string, ...args: readonly string[]) =>
+    execFileSync(program, args, {
+      cwd: folder,
+      encoding: "utf8",
+      // `receipts accept` refuses to run in CI.
+      env: { ...process.env, CI: undefined, GITHUB_ACTIONS: undefined },
+      stdio: ["ignore", "pipe", "pipe"],
+    });
+  run(
+    "npm",
+    "install",
+    "--no-audit",
+    "--no-fund",
+    "--prefer-offline",
+    `git+file://${repository()}`,
+  );
+  const { version } = JSON.parse(readFileSync(path.join(root, "solver", "package.json"), "utf8"));
+  const installed = path.join(folder, "node_modules", ".bin");
+  expect(run(path.join(installed, "yichus"), "--version")).toBe(`${version}\n`);
+  const admission = [
+    "ledger.bosatsu",
+    "ledger.spec.bosatsu",
+    "ledger_handlers.bosatsu",
+    "--batch",
+    "batch-sample.json",
+  ];
+  cpSync(path.join(root, "content", "demos", "admission"), folder, { recursive: true });
+  expect(run(path.join(installed, "yichus"), "admit", ...admission)).toContain("admitted");
+
+  // A Node run and `publish` both need files that lie beside the bundle.
+  const receipts = (...args: readonly string[]) => run(path.join(installed, "receipts"), ...args);
+  writeFileSync(path.join(folder, "answer.mjs"), "console.log(6 * 7);\n");
+  receipts("init");
+  receipts("add", "demo/answer", "--", "node", "answer.mjs");
+  receipts("accept");
+  receipts("publish", "published");
+  expect(receipts("audit", "published")).toContain("clean");
+
+  const events = path.join(root, "content", "demos", "ledger", "kyoto", "events.json");
+  expect(run(path.join(installed, "evenly"), "verify-ledger", "--events", events)).toMatch(
+    /clean\n$/,
+  );
+  expect(existsSync(path.join(folder, "node_modules", "@receipts"))).toBe(false);
+});

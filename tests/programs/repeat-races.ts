@@ -1,0 +1,67 @@
+import { readdirSync, readFileSync } from "node:fs";
+import path from "node:path";
+import { complain, say } from "@receipts/command-line/terminal.ts";
+import { encodeRace } from "@receipts/formats/solver/race.ts";
+import { readArguments } from "../../scripts/arguments.ts";
+import { inRoot } from "../../scripts/paths.ts";
+import { parseRaceFile } from "../../solver/race/file/parse-file.ts";
+import { raceFile } from "../../solver/race/race-transactions.ts";
+import { startServer } from "../../solver/race/server/start-server.ts";
+
+const usage = `npm run races -- [NAME…] [--runs N] [--all]
+
+Decides the races of content/demos/race/ again and again, and compares the results byte for byte: whatever else
+the machine does, there is one answer. A busy machine is the better test.
+
+  NAME       such as last-ticket; every race when left out
+  --runs N   how often each is decided (default 100)
+  --all      at all three isolation levels, and not at READ COMMITTED alone
+
+Exit status: 0 each race has one result; 1 one has several; 2 there is no such race, or nothing to count.`;
+
+const { values, positionals } = readArguments("races", {
+  allowPositionals: true,
+  options: {
+    runs: { type: "string", default: "100" },
+    all: { type: "boolean", default: false },
+    help: { type: "boolean", short: "h", default: false },
+  },
+});
+
+if (values.help) say(usage);
+else process.exitCode = await repeat(positionals, Number(values.runs), values.all);
+
+async function repeat(wanted: readonly string[], runs: number, isAll: boolean): Promise<0 | 1 | 2> {
+  const folder = inRoot("content/demos/race");
+  const names = readdirSync(folder, { recursive: true, encoding: "utf8" })
+    .filter((name) => name.endsWith(".sql"))
+    .filter((name) => wanted.length === 0 || wanted.includes(path.basename(name, ".sql")))
+    .sort();
+  if (names.length === 0 || !Number.isSafeInteger(runs) || runs < 1) {
+    complain(`races: name races of content/demos/race/, and a whole number of runs from 1 on.`);
+    return 2;
+  }
+  const others = (["repeatable read", "serializable"] as const).slice(0, isAll ? 2 : 0);
+  const server = await startServer();
+  let status: 0 | 1 = 0;
+  try {
+    for (const name of names) {
+      const parsed = parseRaceFile(readFileSync(path.join(folder, name), "utf8"));
+      if (!parsed.ok) throw new Error(`${name} cannot be read`);
+      const results = new Set<string>();
+      for (let run = 0; run < runs; run += 1) {
+        const source = { path: name, sha256: "0".repeat(64) };
+        const levels = ["read committed", ...others] as const;
+        const race = await raceFile(server.folder, parsed.file, { source, levels, runsMax: 2000 });
+        results.add(encodeRace(race));
+      }
+      const told = `${name}: decided ${runs} times, different results: ${results.size}`;
+      if (results.size === 1) say(told);
+      else complain(told);
+      if (results.size !== 1) status = 1;
+    }
+  } finally {
+    await server.stop();
+  }
+  return status;
+}

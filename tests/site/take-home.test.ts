@@ -1,0 +1,105 @@
+import { spawn, spawnSync } from "node:child_process";
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  realpathSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
+import os from "node:os";
+import path from "node:path";
+import { text } from "node:stream/consumers";
+import { gunzipSync } from "node:zlib";
+import { archiveFile } from "@receipts/formats/site/take-home.ts";
+import { unpackTar } from "modern-tar";
+import { parse, walkSync } from "ultrahtml";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { base, builtBytes, dist } from "../support/built-site.ts";
+import { type SiteServer, serveSite } from "./support/static-server.ts";
+
+const scratch = realpathSync(mkdtempSync(path.join(os.tmpdir(), "taken-home-")));
+let server: SiteServer;
+beforeAll(async () => {
+  server = await serveSite(dist, base);
+});
+afterAll(async () => {
+  await server.close();
+  rmSync(scratch, { recursive: true, force: true });
+});
+
+/** The line as the page of a run shows it. */
+function lineOf(id: string): string {
+  const lines: string[] = [];
+  walkSync(parse(builtBytes(`en/runs/${id}/index.html`).toString()), (node) => {
+    const [child] = node.children ?? [];
+    if (node.name === "pre" && child?.value?.startsWith("npx --yes")) lines.push(child.value);
+  });
+  expect(lines).toHaveLength(1);
+  return lines[0] ?? "";
+}
+
+/** Pastes a line into a shell that knows nothing of this repository, on a machine without a registry. */
+async function paste(
+  line: string,
+): Promise<{ readonly status: number | null; readonly said: string }> {
+  const home = path.join(scratch, "home");
+  mkdirSync(home, { recursive: true });
+  const folders = (process.env["PATH"] ?? "").split(path.delimiter);
+  const child = spawn("sh", ["-c", line.replaceAll(/https:\/\/[^/]+/g, server.origin)], {
+    cwd: home,
+    env: {
+      HOME: home,
+      PATH: folders.filter((each) => !each.includes("node_modules")).join(path.delimiter),
+      npm_config_registry: `${server.origin}/no-registry/`,
+      npm_config_update_notifier: "false",
+    },
+    stdio: ["ignore", "pipe", "inherit"],
+  });
+  const ended = new Promise<number | null>((resolve) => child.on("close", resolve));
+  return { said: await text(child.stdout), status: await ended };
+}
+
+const hasServer = existsSync("/usr/lib/postgresql");
+
+test.for([
+  ["admission/escrow", true],
+  ["ledger/verify-clean", true],
+  ["race/last-ticket", hasServer],
+] as const)("the line on the page of %s says: same bytes", async ([id, isPossible]) => {
+  const { said, status } = await paste(lineOf(id));
+  if (isPossible) expect(said.trimEnd().split("\n").at(-1)).toBe("same bytes");
+  expect(status).toBe(isPossible ? 0 : 2);
+});
+
+test("what is not the same is told at its line", async () => {
+  const home = path.join(scratch, "changed");
+  const archive = gunzipSync(builtBytes(archiveFile({ id: "admission/escrow" })));
+  for (const { header, data = Buffer.of() } of await unpackTar(archive)) {
+    const file = path.join(home, header.name);
+    mkdirSync(path.dirname(file), { recursive: true });
+    const text = Buffer.from(data).toString();
+    writeFileSync(
+      file,
+      header.name.includes("/expected/")
+        ? text.replace("yichus.admission/1", "yichus.admission/2")
+        : text,
+    );
+  }
+  // Installed, as a shell would find it.
+  mkdirSync(path.join(scratch, "bin"));
+  symlinkSync(path.resolve("build/programs/yichus.mjs"), path.join(scratch, "bin", "yichus"));
+  const { stdout, status } = spawnSync(
+    process.execPath,
+    [path.join(home, "package", "rerun.mjs")],
+    {
+      encoding: "utf8",
+      env: { PATH: path.join(scratch, "bin") },
+    },
+  );
+  expect(status).toBe(1);
+  expect(stdout).toMatch(
+    /^differs {5}admission\.json, line \d+\n {2}published .*admission\/2.*\n {2}here .*admission\/1/m,
+  );
+});

@@ -1,0 +1,17 @@
+import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { acceptedOutputs } from "receipts/runs/accepted.ts";
+import { type Execution, readMaterials } from "receipts/runs/execute.ts";
+import { root } from "../../scripts/paths.ts";
+
+/** Returns a row's accepted outputs in the form of a fresh execution. */
+export async function acceptedExecution(run: Run): Promise<Execution> {
+  const outputs = await acceptedOutputs(run);
+  if (outputs === undefined) throw new Error(`${run.id} is not accepted whole`);
+  return {
+    ...outputs,
+    materials: await readMaterials(run, root),
+    usage: { startedOn: "2026-01-01T00:00:00.000Z", durationMs: 1, peakMemoryBytes: 2 },
+    exitCode: run.exitCode,
+    undeclared: [],
+  };
+}
