@@ -44,7 +44,7 @@ test("the example of PACKAGE.md has no type that is wrong, and prints what is sa
   expect(checked.stdout).toBe("");
   const { stdout, stderr } = run(
     "--liftoff-only",
-    "--import=./tests/with-empty-cluster.ts",
+    "--import=./tests/support/with-empty-cluster.ts",
     example,
   );
   expect(stderr).toBe("");

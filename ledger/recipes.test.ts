@@ -53,7 +53,7 @@ function written(title: string): string {
 function run(title: string) {
   const env = { ...process.env, DATABASE_URL: url };
   // As `evenly` itself does, see main.ts.
-  const options = ["--liftoff-only", "--import=./tests/with-empty-cluster.ts"];
+  const options = ["--liftoff-only", "--import=./tests/support/with-empty-cluster.ts"];
   return spawnSync(process.execPath, [...options, written(title)], { encoding: "utf8", env });
 }
 

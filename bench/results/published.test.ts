@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import path from "node:path";
-import { benchmarkSubjects, decodeBenchmark } from "@receipts/formats/benchmark.ts";
+import { benchmarkSubjects, decodeBenchmark } from "@receipts/formats/site/benchmark.ts";
 import { expect, test } from "vitest";
 import { partsOf } from "../harness/subjects.ts";
 

@@ -10,7 +10,7 @@ import { type Entry, vsixEntries } from "./vsix.ts";
 
 /** Returns the `.vsix` archive of the extension, with the language server inside. */
 export async function packExtension(): Promise<Uint8Array> {
-  const here = (name: string) => path.join(import.meta.dirname, "vscode", name);
+  const here = (name: string) => path.join(import.meta.dirname, name);
   const text = (name: string) => readFile(here(name), "utf8");
   const { peerDependencies: _, private: __, ...manifest } = self;
   const files: readonly Entry[] = [

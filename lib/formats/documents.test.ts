@@ -38,7 +38,9 @@ describe("published schemas", () => {
   });
 
   test("there is one for every schema name that a format gives", () => {
-    const formats = readdirSync(import.meta.dirname).filter((name) => name.endsWith(".ts"));
+    const formats = readdirSync(import.meta.dirname, { recursive: true, encoding: "utf8" }).filter(
+      (name) => name.endsWith(".ts"),
+    );
     const named = formats.flatMap((name) => {
       const text = readFileSync(path.join(import.meta.dirname, name), "utf8");
       return [...text.matchAll(/schema: z\.literal\("([^"]+)"\)/g)].map(([, literal]) => literal);

@@ -95,7 +95,8 @@ function resultOf({ name, job, env }: Named, known: Known): JobResult {
     return [...called.values()].every((each) => each === "success") ? "success" : "failure";
   }
   const matrix = Object.entries(job.strategy?.matrix ?? {})[0];
-  const values = matrix === undefined ? [""] : listOf(evaluated(inner(matrix[1]), context));
+  const given = matrix?.[1] ?? [""];
+  const values = typeof given === "string" ? listOf(evaluated(inner(given), context)) : given;
   const oks = values.map((value, index) =>
     runJob({ name: `${name}-${index}`, job, env }, known, {
       ...(matrix === undefined ? {} : { [`matrix.${matrix[0]}`]: value }),

@@ -25,7 +25,12 @@ const jobSchema = z.strictObject({
     .transform((needs) => (typeof needs === "string" ? [needs] : needs))
     .optional(),
   if: z.string().optional(),
-  strategy: z.strictObject({ matrix: z.record(z.string(), z.string()) }).optional(),
+  strategy: z
+    .strictObject({
+      "fail-fast": z.boolean().optional(),
+      matrix: z.record(z.string(), z.union([z.string(), z.array(z.string())])),
+    })
+    .optional(),
   "continue-on-error": z.boolean().optional(),
   "runs-on": z.string().optional(),
   "timeout-minutes": z.int().optional(),

@@ -12,7 +12,7 @@ test.each([
   ],
   [
     "evenly",
-    `"${node}" --import=./tests/with-empty-cluster.ts ledger/main.ts export --to csv --events content/demos/ledger/kyoto/events.json`,
+    `"${node}" --import=./tests/support/with-empty-cluster.ts ledger/main.ts export --to csv --events content/demos/ledger/kyoto/events.json`,
   ],
   ["a script", `"${node}" scripts/rerun.ts --help`],
 ])("%s does not mind a reader who stops early", (_, command) => {

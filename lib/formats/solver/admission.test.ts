@@ -6,7 +6,7 @@ import { operationSchema } from "./admission-operation.ts";
 import { admissionText, encodeAdmission } from "./admission-text.ts";
 
 const accepted = ["escrow/admission.json", "parity/admission-parity.json"].map((path) =>
-  readFileSync(new URL(`../accepted/admission/${path}`, import.meta.url), "utf8"),
+  readFileSync(new URL(`../../../accepted/admission/${path}`, import.meta.url), "utf8"),
 );
 
 test.for(accepted)("an accepted admission is its own one text", (text) => {
