@@ -1,0 +1,72 @@
+// The import rules of ARCHITECTURE.md. After a change, run `node scripts/import-rules.ts` to regenerate the
+// configuration that biome.json extends.
+
+export type ImportRule = {
+  readonly files: readonly string[];
+  /** Import specifiers in gitignore syntax: `!` allows what an earlier pattern denies. */
+  readonly deny: readonly string[];
+  readonly message: string;
+};
+
+const yichus = ["yichus", "yichus/**"];
+const evenly = ["evenly", "evenly/**"];
+const programs = [...yichus, ...evenly];
+const ourPackages = ["@receipts/**", ...programs];
+const disk = ["@receipts/disk/**", "@receipts/postgres/**", "node:*"];
+const shell = "@receipts/command-line/run-in-shell.ts";
+const parent = "../**";
+const folders = (...names: readonly string[]) => names.map((name) => `**/${name}/**`);
+const outsideSolver = folders("ledger", "scripts", "site");
+const programSources = [...programs, ...folders("solver", "ledger")];
+/** The decision procedures of the solver run in a browser, below its entry points. */
+const belowSolverApi = [
+  ...disk,
+  ...programs,
+  ...outsideSolver,
+  "@receipts/command-line/**",
+  "**/main.ts",
+  "**/index.ts",
+];
+const pure = [...ourPackages, "node:*"];
+const phaseMessage =
+  "A compiler phase imports only tree/ and its own directory. Phases meet in compile.ts.";
+
+/** Only the last rule that matches a file applies to it. */
+// biome-ignore format: one rule per line
+const table: readonly (readonly [files: string, deny: readonly string[], message: string])[] = [
+  ["lib/formats/**", [...pure, "../../**"], "lib/formats/ imports no other part of the project and no Node module."],
+  ["lib/formats/*.ts", [...pure, parent], "lib/formats/ imports no other part of the project and no Node module."],
+  ["lib/{disk,postgres}/**", [...ourPackages, parent], "This library imports no other part of the project."],
+  ["lib/command-line/**", [...pure, parent], "lib/command-line/ imports no program, and runs in a browser."],
+  ["lib/command-line/run-in-shell.ts", ["@receipts/formats/**", ...programs, parent], "lib/command-line/ imports no program."],
+
+  ["solver/{main,shell-commands}.ts", [...evenly, ...outsideSolver], "The solver does not import the ledger, the scripts or the site."],
+  ["solver/index.ts solver/command-line.ts solver/tasks/**", [...disk, shell, ...evenly, ...outsideSolver], "This module runs in a browser: no file system and no Node module."],
+  ["solver/bosatsu/*.ts", [...pure, parent], "These modules only connect the compiler phases."],
+  ["solver/bosatsu/tree/**", [...pure, parent], "tree/ defines data and imports nothing outside itself."],
+  ["solver/bosatsu/{parse,resolve,check,evaluate,report,library}/**", [...pure, parent, "!../tree/**", "!../../tree/**"], phaseMessage],
+  ["solver/bosatsu/check/*/**", [...pure, "../../**", "!../../tree/**"], phaseMessage],
+  ["solver/bosatsu/inspect/**", [...pure, "../../**", "../evaluate/**"], "inspect/ answers editor queries and evaluates nothing."],
+  ["solver/bosatsu/evaluate/hosts/**", [...pure, parent, "!../*.ts", "!../../tree/**"], "A host function imports only tree/ and evaluate/."],
+  ["solver/orders/**", [...pure, parent], "The order engine is independent of Bosatsu, batches and the file system."],
+  ["solver/certificate/**", [...disk, ...programs, parent], "The certificate checker trusts no part of the solver: it imports only the formats."],
+  ["solver/program/**", [...belowSolverApi, ...folders("admission", "interleaving", "orders")], "program/ reads compiled packages and decides nothing."],
+  ["solver/admission/**", [...belowSolverApi, ...folders("interleaving")], "Admission imports only the formats, bosatsu/, program/ and orders/."],
+  ["solver/interleaving/**", [...belowSolverApi, ...folders("admission")], "The interleaving checker imports only the formats, bosatsu/, program/ and orders/."],
+  ["solver/race/**", ["@receipts/disk/**", "@receipts/command-line/**", ...programs, ...outsideSolver, ...folders("admission", "bosatsu", "interleaving")], "The race checker is independent of Bosatsu and starts its own server."],
+
+  ["ledger/**", [...disk, shell, ...programs, ...folders("solver", "scripts", "site")], "The ledger does not import the solver, and runs in a browser."],
+  ["ledger/main.ts ledger/commands/** ledger/store/postgres.ts", [...yichus, ...folders("solver", "scripts", "site")], "The ledger does not import the solver."],
+
+  ["engine/**", [...programSources, ...folders("scripts", "site")], "The engine runs any program: it imports none of ours, and no page."],
+  ["integrations/astro/**", [...programSources, ...folders("scripts", "site")], "The integration works for any site: it imports only the engine and lib/."],
+  ["scripts/**", [...programSources, ...folders("site")], "A script starts programs as processes and does not import them."],
+  ["site/**", [...programSources, ...folders("scripts")], "Pages read results. Only site/workers/ imports the programs."],
+  ["site/workers/**", ["yichus/**", "!yichus/command-line.ts", "!yichus/editor.ts", "evenly/**", "!evenly/command-line.ts", "!evenly/in-page.ts", "!evenly/worker.ts", "!evenly/schedules/one-connection.ts", ...folders("solver", "scripts")], "A worker imports only the browser entry points of the programs, and no script."],
+];
+
+export const importRules: readonly ImportRule[] = table.map(([files, deny, message]) => ({
+  files: files.split(" "),
+  deny,
+  message,
+}));

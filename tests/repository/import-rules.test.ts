@@ -1,0 +1,95 @@
+import { spawnSync } from "node:child_process";
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import os from "node:os";
+import path from "node:path";
+import { afterAll, expect, test } from "vitest";
+import { importRules } from "../../scripts/checks/import-rules.ts";
+import { programOf } from "../../scripts/checks/list.ts";
+import { generatedFile, generatedText } from "../../scripts/import-rules.ts";
+import { inRoot } from "../../scripts/paths.ts";
+
+// Each violation is planted in a directory that contains only the linter's configuration.
+const violations = [
+  ["lib/formats/a.ts", "../../solver/index.ts", "imports no other part"],
+  ["lib/formats/b.ts", "node:fs", "imports no other part"],
+  ["lib/disk/a.ts", "@receipts/formats/text/digest.ts", "imports no other part"],
+  ["lib/command-line/a.ts", "yichus", "imports no program"],
+  ["lib/command-line/b.ts", "node:fs", "runs in a browser"],
+  ["lib/command-line/run-in-shell.ts", "../../ledger/main.ts", "imports no program"],
+  ["solver/admission/c.ts", "@receipts/disk/read.ts", "Admission imports only"],
+  ["solver/tasks/b.ts", "@receipts/disk/read.ts", "no file system"],
+  ["ledger/journal/b.ts", "@receipts/disk/read.ts", "does not import the solver"],
+  ["solver/bosatsu/parse/a.ts", "../check/check.ts", "Phases meet"],
+  ["solver/bosatsu/check/types/a.ts", "../../parse/parse.ts", "Phases meet"],
+  ["solver/bosatsu/tree/a.ts", "../parse/parse.ts", "tree/ defines data"],
+  ["solver/bosatsu/inspect/a.ts", "../evaluate/evaluate.ts", "evaluates nothing"],
+  ["solver/bosatsu/a.ts", "../admission/admit.ts", "connect the compiler phases"],
+  ["solver/bosatsu/b.ts", "node:fs", "connect the compiler phases"],
+  ["solver/orders/a.ts", "../bosatsu/compile.ts", "order engine"],
+  ["solver/admission/a.ts", "node:fs", "Admission imports only"],
+  ["solver/admission/b.ts", "@receipts/command-line/world.ts", "Admission imports only"],
+  ["solver/interleaving/a.ts", "../admission/admit.ts", "interleaving checker imports only"],
+  ["solver/interleaving/b.ts", "node:fs", "interleaving checker imports only"],
+  ["solver/race/run/a.ts", "../../bosatsu/compile.ts", "independent of Bosatsu"],
+  ["solver/race/server/a.ts", "../../../scripts/servers/postgres.ts", "starts its own server"],
+  ["solver/program/a.ts", "../orders/groups.ts", "decides nothing"],
+  ["solver/certificate/a.ts", "../admission/admit.ts", "trusts no part of the solver"],
+  ["solver/certificate/b.ts", "node:fs", "trusts no part of the solver"],
+  ["solver/main.ts", "../../ledger/main.ts", "does not import the ledger"],
+  ["solver/index.ts", "node:fs", "no file system"],
+  ["solver/tasks/a.ts", "@receipts/command-line/run-in-shell.ts", "no file system"],
+  ["ledger/a.ts", "../../solver/index.ts", "does not import the solver"],
+  ["ledger/journal/a.ts", "node:fs", "does not import the solver"],
+  ["scripts/a.ts", "yichus/command-line.ts", "does not import them"],
+  ["site/pages/a.ts", "yichus/command-line.ts", "Only site/workers/"],
+  ["site/components/a.ts", "../../scripts/rerun.ts", "Only site/workers/"],
+  ["site/workers/a.ts", "../../scripts/rerun.ts", "no script"],
+  ["site/workers/b.ts", "evenly/audit/verify.ts", "browser entry points"],
+  ["site/workers/d.ts", "yichus/admission/admit.ts", "browser entry points"],
+  ["site/workers/c.ts", "../../solver/bosatsu/compile.ts", "browser entry points"],
+  ["integrations/astro/a.ts", "../../site/data/runs.ts", "for any site"],
+  ["scripts/b.ts", "yichus", "does not import them"],
+  ["lib/formats/json/a.ts", "../../disk/read.ts", "imports no other part"],
+  ["lib/postgres/a.ts", "yichus", "imports no other part"],
+  ["engine/a.ts", "../solver/index.ts", "runs any program"],
+  ["ledger/commands/a.ts", "yichus", "does not import the solver"],
+  ["solver/bosatsu/evaluate/hosts/a.ts", "../../parse/parse.ts", "A host function"],
+] as const;
+
+const folder = mkdtempSync(path.join(os.tmpdir(), "receipts-rules-"));
+afterAll(() => rmSync(folder, { recursive: true, force: true }));
+for (const file of ["biome.json", generatedFile]) cpSync(inRoot(file), path.join(folder, file));
+for (const [file, imported] of [...violations, ["engine/a.test.ts", "yichus"] as const]) {
+  mkdirSync(path.dirname(path.join(folder, file)), { recursive: true });
+  writeFileSync(path.join(folder, file), `import "${imported}";\n`);
+}
+const { stderr } = spawnSync(
+  programOf("biome"),
+  ["lint", "--max-diagnostics=none", "--colors=off", "."],
+  {
+    cwd: folder,
+    encoding: "utf8",
+  },
+);
+
+const diagnosticsOf = (file: string) =>
+  stderr
+    .split(/^(?=\S+:\d+:\d+ lint)/m)
+    .filter((each) => each.startsWith(`${file}:`))
+    .join("\n");
+
+test.for(violations)("%s may not import %s", ([file, , message]) => {
+  expect(diagnosticsOf(file)).toContain(message);
+});
+
+test("every import rule is triggered by a planted violation", () => {
+  expect(importRules.filter(({ message }) => !stderr.includes(message))).toEqual([]);
+});
+
+test("test files are exempt from the import rules", () => {
+  expect(diagnosticsOf("engine/a.test.ts")).toBe("");
+});
+
+test("the generated linter configuration matches the table", () => {
+  expect(readFileSync(inRoot(generatedFile), "utf8")).toBe(generatedText());
+});
