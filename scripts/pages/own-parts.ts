@@ -1,6 +1,7 @@
 import { readFile } from "node:fs/promises";
 import { documentSchemas } from "@receipts/formats/documents.ts";
 import { schemaTexts } from "@receipts/formats/json/published-schema.ts";
+import { movedSources } from "@receipts/formats/site/moved-sources.ts";
 import type { OwnParts } from "receipts/publishing/publish.ts";
 import { inRoot } from "../paths.ts";
 
@@ -13,11 +14,15 @@ export async function ownParts(takeHome: ReadonlyMap<string, Buffer>): Promise<O
   const schemas = [...schemaTexts(documentSchemas)].map(
     ([name, text]) => [name, Buffer.from(text)] as const,
   );
+  const moved = [...movedSources].map(
+    async ([from, to]) => [`sources/${from}`, await readFile(inRoot(to))] as const,
+  );
   return {
     name: "Receipts",
     files: new Map([
       [opinion, await readFile(inRoot("scripts", "audit", opinion))],
       ...schemas,
+      ...(await Promise.all(moved)),
       ...takeHome,
     ]),
     packages: ["astro", "esbuild", "zod", "@electric-sql/pglite"],

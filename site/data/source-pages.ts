@@ -10,10 +10,13 @@ export type SourcePage = {
   readonly runs: readonly Run[];
 };
 
+/** Files that a released page quoted. Their pages stay. */
+const formerlyQuoted = ["ledger/README.md"];
+
 /** Returns every file that has a page, by path. */
 export async function sourcePages(): Promise<readonly SourcePage[]> {
   const runs = new Map<string, readonly Run[]>();
-  for (const path of await quotedFiles()) runs.set(path, []);
+  for (const path of [...formerlyQuoted, ...(await quotedFiles())]) runs.set(path, []);
   for (const { run } of shownRuns()) {
     for (const { name } of run.materials) runs.set(name, [...(runs.get(name) ?? []), run]);
   }
