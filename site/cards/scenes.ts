@@ -158,7 +158,7 @@ function square(x: number, y: number, size: number, fill: string): string {
   return `<rect x="${Math.round(x)}" y="${y}" width="${size}" height="${size}" fill="${fill}"/>`;
 }
 
-type Place = {
+type TextPlacement = {
   readonly x: number;
   readonly y: number;
   readonly size: number;
@@ -166,7 +166,7 @@ type Place = {
   readonly anchor?: string;
 };
 
-function text(says: string, { x, y, size, fill, anchor = "start" }: Place): string {
+function text(says: string, { x, y, size, fill, anchor = "start" }: TextPlacement): string {
   return `<text x="${x}" y="${y}" font-size="${size}" fill="${fill}" text-anchor="${anchor}">${says}</text>`;
 }
 

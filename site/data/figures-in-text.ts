@@ -5,7 +5,7 @@ import { fault } from "./fault.ts";
 import { runNamed, shownRuns } from "./runs.ts";
 import { shownFigure } from "./shown-figure.ts";
 
-type Place = { readonly language: Language; readonly where: string };
+type FigureContext = { readonly language: Language; readonly where: string };
 
 /**
  * Replaces `{name}` and `{name in words}` with the value of that figure. Stops the build if the figure or its
@@ -14,7 +14,7 @@ type Place = { readonly language: Language; readonly where: string };
 export function withFigures(
   text: string,
   figures: Readonly<Record<string, string>>,
-  { language, where }: Place,
+  { language, where }: FigureContext,
 ): string {
   return text.replace(/\{(\w+)( in words)?\}/g, (_, name: string, inWords: string, at: number) => {
     const [id = "", pointer = ""] = figures[name]?.split("#") ?? [];

@@ -26,10 +26,10 @@ export function tokenizeLine(
   return { tokens, open: stack };
 }
 
-type Place = { readonly grammar: Grammar; readonly stack: Open };
+type TokenizerState = { readonly grammar: Grammar; readonly stack: Open };
 type Step = { readonly tokens: readonly Token[]; readonly stack: Open };
 
-function stepAt(line: string, at: number, { grammar, stack }: Place): Step {
+function stepAt(line: string, at: number, { grammar, stack }: TokenizerState): Step {
   const top = stack.at(-1);
   const closing = top === undefined ? at : endOfMatch(top.end, line, at);
   if (top !== undefined && closing > at) {

@@ -122,13 +122,13 @@ function limitText({ kind, limit }: BandLimit, frame: BandFrame, words: Words): 
   return kind === "at_least" ? words.floor(limit) : words.cap(limit);
 }
 
-function limitPlace({ x, words: side }: BandLimit): Place {
+function limitPlace({ x, words: side }: BandLimit): LabelPosition {
   return side === "left" ? { x: x - 5, y: 12, anchor: "end" } : { x, y: 12, anchor: "start" };
 }
 
-type Place = { readonly x: number; readonly y: number; readonly anchor?: string };
+type LabelPosition = { readonly x: number; readonly y: number; readonly anchor?: string };
 
-function textAt(name: string, { x, y, anchor }: Place, text: string): MarkupElement {
+function textAt(name: string, { x, y, anchor }: LabelPosition, text: string): MarkupElement {
   return element("text", { class: name, x, y, "text-anchor": anchor }, text);
 }
 

@@ -98,12 +98,12 @@ function stepNumber({ breaks }: LanesPicture, column: number): MarkupElement {
   return element("th", { class: kind, "data-column": column + 1 }, String(column + 1));
 }
 
-type Place = { readonly column: number; readonly marks: readonly LaneMark[] };
+type LaneCell = { readonly column: number; readonly marks: readonly LaneMark[] };
 
 function stepCell(
   { states }: Lanes,
   { words, breaks }: LanesPicture,
-  { column, marks }: Place,
+  { column, marks }: LaneCell,
 ): MarkupElement {
   const mark = marks.find((it) => it.column === column);
   const box = mark && stepBox(mark, states[column] ?? [], { words, isBreak: breaks.has(column) });
