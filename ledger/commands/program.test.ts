@@ -238,7 +238,7 @@ describe("what cannot run writes nothing, opens nothing it need not, and says ho
       "there is nothing to migrate: give --database URL, --data FOLDER, or --schema FILE",
       0,
     ],
-    [["verify"], 'evenly: there is no command "verify".', 0],
+    [["verify"], 'evenly: unknown command "verify".', 0],
     [
       ["feed", "--language", "fr", "--events", "events.json"],
       '--language takes en or ja, not "fr"',
@@ -356,9 +356,9 @@ describe("the program as it is started", () => {
     [
       ["verify-ledger", "--events", "none.json"],
       2,
-      "evenly: cannot read none.json: there is no such file or folder\n",
+      "evenly: cannot read none.json: no such file or directory\n",
     ],
-    [["verify-ledger", "--ledger"], 2, "evenly verify-ledger: there is no option --ledger."],
+    [["verify-ledger", "--ledger"], 2, "evenly verify-ledger: unknown option --ledger."],
     [["--help"], 0, ""],
   ])("%s ends with %s", (words, status, message) => {
     const did = start(...words);

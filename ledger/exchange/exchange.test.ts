@@ -221,7 +221,7 @@ describe("import from Splitwise", () => {
     [file(" ").replace("Bea", "\ud800"), '"\\ud800" is not a valid name for a person'],
     [
       file(`2026-10-03,A,General,1.${"0".repeat(1e5)}1,EUR,0,0,0`),
-      "characters more is not an amount",
+      "more characters is not an amount",
     ],
     [file("x\n".repeat(200)), "and 100 more"],
   ])("%j is no such file", async (text, words) => {

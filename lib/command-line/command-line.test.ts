@@ -107,13 +107,13 @@ describe("what cannot be followed ends with status 2 and says why", () => {
   test.each([
     ["", "Usage: tool [options] <command>"],
     ["list", "Usage: tool list [options] <command>"],
-    ["copi", 'tool: there is no command "copi"; did you mean copy?\n(tool --help says more)\n'],
-    ["list any", 'tool list: there is no command "any".'],
-    ["help copi", 'there is no command "copi"'],
-    ["--to x copy", "tool: there is no option --to."],
-    ["copy", "tool copy: <from> is missing: the first file."],
-    ["copy a", "tool copy: <file> is missing: and others."],
-    ["copy a b --tu c", "tool copy: there is no option --tu; did you mean --to?"],
+    ["copi", 'tool: unknown command "copi"; did you mean copy?\nRun `tool --help` for usage.\n'],
+    ["list any", 'tool list: unknown command "any".'],
+    ["help copi", 'unknown command "copi"'],
+    ["--to x copy", "tool: unknown option --to."],
+    ["copy", "tool copy: missing argument <from>: the first file."],
+    ["copy a", "tool copy: missing argument <file>: and others."],
+    ["copy a b --tu c", "tool copy: unknown option --tu; did you mean --to?"],
     ["copy a b --to", "tool copy: --to <file> needs a value."],
     ["copy a b --quiet=yes", "tool copy: --quiet takes no value."],
     ["copy a b --mode slow", 'tool copy: --mode takes fast or safe, not "slow".'],
@@ -123,7 +123,7 @@ describe("what cannot be followed ends with status 2 and says why", () => {
     ],
     ["copy a b --times-max -1", 'not "-1".'],
     ["copy a b --times-max=", 'not "".'],
-    ["go", "tool go: --speed <n> is missing."],
+    ["go", "tool go: missing required option --speed <n>."],
     ["go --speed 1 a b", 'tool go: unexpected argument "b".'],
     ["go --speed 1 home", "tool: there is no way to home\n"],
   ])("%s", async (line, why) => {
@@ -144,9 +144,9 @@ test("help is asked for in several ways, at every level", async () => {
 Does things.
 
 Options:
-  -h, --help     say what this command does and takes
+  -h, --help     print this help
   -V, --version  print the version
-  --manual       print the manual page, as for \`man -l -\`
+  --manual       print the man page (pipe it to \`man -l -\`)
 
 Commands:
   copy <from> <file...>  copy files
@@ -158,7 +158,7 @@ Commands:
   }
   const all = await run("list all --help");
   expect(all.stdout).toContain("Usage: tool list all [options] <from> <file...>");
-  expect(all.stdout).toContain("--mode <mode>      how (fast or safe; safe unless given)");
+  expect(all.stdout).toContain("--mode <mode>      how (fast or safe; default: safe)");
   for (const line of [
     "help list all",
     "list help all",

@@ -43,7 +43,7 @@ export function helpOf<More extends object>(path: readonly Command<More>[]): str
 export function flagAbout({ about, choices, otherwise, isRequired, many }: Flag): string {
   const more = [
     ...(choices === undefined ? [] : [choices.join(" or ")]),
-    ...(otherwise === undefined ? [] : [`${otherwise} unless given`]),
+    ...(otherwise === undefined ? [] : [`default: ${otherwise}`]),
     ...(isRequired === true ? ["required"] : []),
     ...(many === "repeated" ? ["may be repeated"] : []),
   ];

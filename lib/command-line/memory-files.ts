@@ -9,7 +9,7 @@ export function memoryFiles(files: readonly NamedText[]): Files {
   const texts = new Map(files.map(({ name, text }) => [normalized(name), text]));
   const read: Files["read"] = (path) => {
     const text = texts.get(normalized(path));
-    if (text === undefined) return { ok: false, why: "it was not handed over" };
+    if (text === undefined) return { ok: false, why: "no such file was provided" };
     return { ok: true, text };
   };
   return {

@@ -143,7 +143,7 @@ function faultOf<More extends object>(
   for (const [name, flag] of Object.entries(flags)) {
     const given = values.get(name);
     if (given === undefined && flag.isRequired === true)
-      return `${flagText(name, flag)} is missing`;
+      return `missing required option ${flagText(name, flag)}`;
     const unfit = given?.find((value) => !isFit(value, flag));
     if (unfit !== undefined) return `${flagName(name)} takes ${expected(flag)}, not "${unfit}"`;
   }
@@ -152,7 +152,7 @@ function faultOf<More extends object>(
     ([, { isOptional }], at) => at >= operands.length && isOptional !== true,
   );
   if (missing !== undefined)
-    return `<${missing[1].takes ?? missing[0]}> is missing: ${missing[1].about}`;
+    return `missing argument <${missing[1].takes ?? missing[0]}>: ${missing[1].about}`;
   if (operands.length <= places.length || places.at(-1)?.[1].isMany === true) return undefined;
   return `unexpected argument "${operands[places.length]}"`;
 }
@@ -189,12 +189,12 @@ function valueFor(flag: Flag, given: readonly string[] | undefined): GivenValues
 
 function unknownCommand<More extends object>(word: string, read: Read<More>): Asked<More> {
   const names = lastOf(read.path).commands.map(({ name }) => name);
-  return refuse(read, `there is no command "${word}"${meant(word, names)}`);
+  return refuse(read, `unknown command "${word}"${meant(word, names)}`);
 }
 
 function unknownFlag<More extends object>(word: string, read: Read<More>): Asked<More> {
   const names = [...flagsOf(read.path).map(([name]) => flagName(name)), "--help", "--version"];
-  return refuse(read, `there is no option ${word}${meant(word, names)}`);
+  return refuse(read, `unknown option ${word}${meant(word, names)}`);
 }
 
 function meant(word: string, names: readonly string[]): string {
@@ -205,7 +205,7 @@ function meant(word: string, names: readonly string[]): string {
 function refuse<More extends object>({ path }: Read<More>, why: string): Asked<More> {
   const name = path.map((command) => command.name).join(" ");
   const end = why.endsWith("?") ? "" : ".";
-  return { asks: "nothing", why: `${name}: ${why}${end}\n(${name} --help says more)\n` };
+  return { asks: "nothing", why: `${name}: ${why}${end}\nRun \`${name} --help\` for usage.\n` };
 }
 
 function lastOf<Item>(items: readonly Item[]): Item {

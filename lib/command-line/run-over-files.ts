@@ -64,7 +64,7 @@ function refuseClashes({ reads, writes }: FileUse): void {
   for (const path of writes) {
     const place = normalized(path);
     if (taken.has(place)) {
-      const why = "it is an input or another output; name another file";
+      const why = "it is an input or another output; choose a different output path";
       throw new CannotRun(unwritable({ path, why }));
     }
     taken.add(place);

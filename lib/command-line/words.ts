@@ -32,7 +32,7 @@ export function topOf<More extends object>(program: Program<More>): Command<More
 
 /** The flags that every program has. */
 export const ownFlags = {
-  help: { names: ["-h", "--help"], about: "say what this command does and takes" },
+  help: { names: ["-h", "--help"], about: "print this help" },
   version: { names: ["-V", "--version"], about: "print the version" },
-  manual: { names: ["--manual"], about: "print the manual page, as for `man -l -`" },
+  manual: { names: ["--manual"], about: "print the man page (pipe it to `man -l -`)" },
 } as const;

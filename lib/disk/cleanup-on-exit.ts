@@ -35,7 +35,8 @@ let input: Socket | undefined;
 
 /** Has a folder removed, with a disk that is mounted there, when this process is over. */
 export function removeAfterUs(folder: string): void {
-  if (folder.includes("\n")) throw new Error(`a temporary folder has a line break: ${folder}`);
+  if (folder.includes("\n"))
+    throw new Error(`a temporary directory path contains a line break: ${folder}`);
   tell(`folder ${folder}`);
 }
 

@@ -33,9 +33,13 @@ describe("reading", () => {
   });
 
   test.each<readonly [string, () => void, string]>([
-    ["nothing there", () => undefined, "there is no such file or folder"],
-    ["a folder", () => mkdirSync(inFolder("a")), "it is a folder"],
-    ["a link to itself", () => symlinkSync("a", inFolder("a")), "a link that leads to itself"],
+    ["nothing there", () => undefined, "no such file or directory"],
+    ["a folder", () => mkdirSync(inFolder("a")), "it is a directory"],
+    [
+      "a link to itself",
+      () => symlinkSync("a", inFolder("a")),
+      "too many levels of symbolic links",
+    ],
     [
       "another encoding",
       () => writeFileSync(inFolder("a"), Uint8Array.of(0x44, 0xe9)),
@@ -47,7 +51,7 @@ describe("reading", () => {
         writeFileSync(inFolder("a"), "");
         truncateSync(inFolder("a"), fileBytesMax + 1);
       },
-      `more than ${fileBytesMax} bytes`,
+      `larger than ${fileBytesMax} bytes`,
     ],
   ])("%s is told and not read", (_, make, why) => {
     make();
@@ -57,7 +61,7 @@ describe("reading", () => {
 
   test("a device without an end is left off at the limit", () => {
     const read = readUtf8("/dev/zero");
-    expect(read).toEqual({ ok: false, why: `it has more than ${fileBytesMax} bytes` });
+    expect(read).toEqual({ ok: false, why: `it is larger than ${fileBytesMax} bytes` });
   });
 });
 
@@ -94,10 +98,10 @@ describe("writing", () => {
   });
 
   test.each<readonly [string, () => string, string]>([
-    ["into no folder", () => inFolder("no/a"), "there is no such file or folder"],
-    ["below a file", () => path.join(import.meta.filename, "a"), "a part of the path is a file"],
-    ["over a folder", () => folder, "it is a folder"],
-    ["under too long a name", () => inFolder("n".repeat(300)), "the name is too long"],
+    ["into no folder", () => inFolder("no/a"), "no such file or directory"],
+    ["below a file", () => path.join(import.meta.filename, "a"), "not a directory"],
+    ["over a folder", () => folder, "it is a directory"],
+    ["under too long a name", () => inFolder("n".repeat(300)), "the file name is too long"],
   ])("%s: told, and nothing is left", (_, place, why) => {
     expect(writeWhole(place(), ["text"])).toContain(why);
     expect(readdirSync(folder)).toEqual([]);

@@ -48,19 +48,19 @@ const everything = () =>
 
 describe("an output that is an input or another output is refused, and nothing is touched", () => {
   test.each<readonly [readonly string[], readonly string[], string]>([
-    [["real/in"], ["real/in"], "it is an input, and would be lost"],
-    [["real/in"], ["new", "real/in"], "it is an input"],
-    [["real/in"], ["./real//in"], "it is the input real/in by another path"],
+    [["real/in"], ["real/in"], "it would overwrite an input"],
+    [["real/in"], ["new", "real/in"], "it would overwrite an input"],
+    [["real/in"], ["./real//in"], "it would overwrite the input real/in;"],
     [["real/in"], ["linked/in"], "the input real/in"],
     [["linked/in"], ["real/in"], "the input linked/in"],
     [["real/in"], ["linked/../real/in"], "the input real/in"],
     [["real/in"], ["link to a link"], "the input real/in"],
     [["link to in"], ["second name of in"], "the input link to in"],
-    [["real"], ["linked/new"], "the input real by another path"],
-    [["."], ["real/new"], "the input . by another path"],
-    [["real/to be made"], ["linked/to be made"], "the input real/to be made by another path"],
-    [[], ["new", "new"], "it is named for two outputs"],
-    [[], ["real/new", "linked/new"], "it is the output real/new by another path"],
+    [["real"], ["linked/new"], "the input real;"],
+    [["."], ["real/new"], "the input .;"],
+    [["real/to be made"], ["linked/to be made"], "the input real/to be made;"],
+    [[], ["new", "new"], "it is used for two outputs"],
+    [[], ["real/new", "linked/new"], "it is the same file as the output real/new"],
     [[], ["link to nothing", "real/new"], "the output link to nothing"],
     [[], ["real/old", "second", "linked/old"], "the output real/old"],
   ])("%j are read, %j written", (reads, writes, why) => {
@@ -109,11 +109,11 @@ describe("outputs appear together or not at all", () => {
   };
 
   test.each([
-    ["none/new", "there is no such file or folder"],
-    ["real/in/new", "a part of the path is a file, not a folder"],
-    ["real", "it is a folder"],
-    ["new/", "there is no such file or folder"],
-    ["n".repeat(300), "the name is too long"],
+    ["none/new", "no such file or directory"],
+    ["real/in/new", "a component of the path is not a directory"],
+    ["real", "it is a directory"],
+    ["new/", "no such file or directory"],
+    ["n".repeat(300), "the file name is too long"],
   ])("%s is refused before the work", (name, why) => {
     expect(claimOutputs({ reads: [], writes: ["new", name] })).toEqual({
       ok: false,
@@ -134,7 +134,7 @@ describe("outputs appear together or not at all", () => {
       { path: "second", pieces },
       { path: "third", pieces: ["text"] },
     ];
-    expect(write(files)).toEqual({ path: "second", why: "it is a folder" });
+    expect(write(files)).toEqual({ path: "second", why: "it is a directory" });
     rmSync("second", { recursive: true });
     expect(everything()).toEqual(before);
   });

@@ -75,11 +75,11 @@ function isToBeThere(path: string, place: Target): boolean {
 }
 
 function inputWords(path: string, input: string): string {
-  const which = path === input ? "an input" : `the input ${input} by another path`;
-  return `it is ${which}, and would be lost; name another file`;
+  const which = path === input ? "an input" : `the input ${input}`;
+  return `it would overwrite ${which}; choose a different output path`;
 }
 
 function outputWords(path: string, other: string): string {
-  const which = path === other ? "named for two outputs" : `the output ${other} by another path`;
-  return `it is ${which}; each needs a file of its own`;
+  const which = path === other ? "used for two outputs" : `the same file as the output ${other}`;
+  return `it is ${which}; give each output its own path`;
 }

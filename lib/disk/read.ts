@@ -17,7 +17,7 @@ export type FileOctets =
 export function readOctets(path: string): FileOctets {
   try {
     const octets = readAtMost(path);
-    if (octets === undefined) return { ok: false, why: `it has more than ${fileBytesMax} bytes` };
+    if (octets === undefined) return { ok: false, why: `it is larger than ${fileBytesMax} bytes` };
     return { ok: true, octets };
   } catch (error) {
     return { ok: false, why: whyNot(error) };

@@ -1,14 +1,14 @@
 const reasons: ReadonlyMap<unknown, string> = new Map([
-  ["ENOENT", "there is no such file or folder"],
-  ["ENOTDIR", "a part of the path is a file, not a folder"],
-  ["EISDIR", "it is a folder"],
+  ["ENOENT", "no such file or directory"],
+  ["ENOTDIR", "a component of the path is not a directory"],
+  ["EISDIR", "it is a directory"],
   ["EACCES", "permission denied"],
   ["EPERM", "permission denied"],
-  ["EROFS", "the disk is read-only"],
+  ["EROFS", "the file system is read-only"],
   ["ENOSPC", "the disk is full"],
-  ["EFBIG", "the file would be larger than this process may write"],
-  ["ELOOP", "it is a link that leads to itself"],
-  ["ENAMETOOLONG", "the name is too long"],
+  ["EFBIG", "the file size limit was exceeded"],
+  ["ELOOP", "too many levels of symbolic links"],
+  ["ENAMETOOLONG", "the file name is too long"],
 ]);
 
 /** Returns words for a file system error, to follow "cannot be read: ". Rethrows any other error. */

@@ -43,13 +43,13 @@ test("what cannot be run ends as it does in a shell, and what is not known is re
     runLedgerCommand({ args: line.split(" "), files: [] }, found, () => undefined);
   expect(await run("verify-ledger --events none.json")).toMatchObject({
     exitCode: 2,
-    stderr: "evenly: cannot read none.json: it was not handed over\n",
+    stderr: "evenly: cannot read none.json: no such file was provided\n",
     files: [],
   });
   for (const [line, why] of [
-    ["execute-schedules", 'there is no command "execute-schedules"'],
+    ["execute-schedules", 'unknown command "execute-schedules"'],
     ["verify-ledger --database=x", "a page has neither servers nor folders"],
-    ["verify-ledger --fast", "there is no option --fast"],
+    ["verify-ledger --fast", "unknown option --fast"],
   ] as const) {
     expect(await run(line)).toMatchObject({ exitCode: 2, stderr: expect.stringContaining(why) });
   }

@@ -54,9 +54,9 @@ describe("a folder of what was handed over is like one of a disk", () => {
     ["check ./more/ more/../a.bosatsu", 0, "2 of 2 packages without errors, 0 errors, 0 lints\n"],
     ["eval B::y more", 0, '(2, "two")\n'],
     ["eval A a.bosatsu --format json", 0, '"1"\n'],
-    ["check c.bosatsu", 2, "c.bosatsu: there is no such file or folder.\n"],
+    ["check c.bosatsu", 2, "c.bosatsu: no such file or directory.\n"],
     ["test .", 2, "There are no tests: no package has a value of type Test or ProgTest.\n"],
-    ["admit a.bosatsu --batch b.json", 2, "b.json: cannot be read: it was not handed over.\n"],
+    ["admit a.bosatsu --batch b.json", 2, "b.json: cannot be read: no such file was provided.\n"],
     ["verify-certificate ../result.json", 2, "not an admission result"],
   ])("%s", async (line, status, said) => {
     const { exitCode, stdout, stderr } = await run(line);
@@ -71,7 +71,7 @@ test("a command line is read as a shell reads it", async () => {
   const [sources, batch] = ["a.bosatsu", "--batch=b.json"];
   expect(await run(`admit ${sources} ${batch}`)).toMatchObject({
     exitCode: 2,
-    stderr: "b.json: cannot be read: it was not handed over.\n",
+    stderr: "b.json: cannot be read: no such file was provided.\n",
   });
   expect(await run("check --fast")).toMatchObject({ exitCode: 2, files: [] });
 });

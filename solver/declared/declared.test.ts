@@ -53,7 +53,7 @@ test("operations that are declared as data are decided, explained and certified 
 });
 
 test.each([
-  ["{", "1:2: expected a key in double quotes, found the end of the text"],
+  ["{", "1:2: expected a key in double quotes, found end of input"],
   [
     '{"operations": {"a": {"takes": ["k"], "amounts": "x"}}}',
     " at /operations/a: there is no field amounts here",

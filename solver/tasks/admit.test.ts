@@ -73,19 +73,16 @@ test("a malformed batch: exit 2, its place, and no result", async () => {
 });
 
 const usage: readonly (readonly [readonly string[], string])[] = [
-  [["admit", "ledger.bosatsu"], "--batch <file> is missing"],
+  [["admit", "ledger.bosatsu"], "missing required option --batch <file>"],
   [
     ["admit", ...names, "--batch", "none.json"],
-    "none.json: cannot be read: it was not handed over.",
+    "none.json: cannot be read: no such file was provided.",
   ],
-  [
-    ["admit", "none.bosatsu", "--batch", batchName],
-    "none.bosatsu: there is no such file or folder.",
-  ],
+  [["admit", "none.bosatsu", "--batch", batchName], "none.bosatsu: no such file or directory."],
   [[...line, "--search-bound", "21"], "a whole number from 0 to 20, not"],
   [[...line, "--search-bound", "-1"], "a whole number from 0 to 20, not"],
   [[...line, "--format", "xml"], "--format takes text or json"],
-  [["admitt"], 'there is no command "admitt"'],
+  [["admitt"], 'unknown command "admitt"'],
 ];
 
 for (const [args, expected] of usage) {

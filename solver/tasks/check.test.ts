@@ -102,7 +102,7 @@ test("what cannot be read is said for each path, with status 2", async () => {
   expect(await run({ "empty/x.txt": "" }, "@/none", "@/empty")).toEqual({
     out: "",
     error: [
-      "@/none: there is no such file or folder.",
+      "@/none: no such file or directory.",
       "@/empty: there is no .bosatsu file in this folder.",
       "",
     ].join("\n"),

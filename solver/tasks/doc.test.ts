@@ -29,7 +29,7 @@ test("packages of the library and of sources are described together, also as JSO
 
 test.each([
   ["Yichus/Spce", "The library has no package Yichus/Spce. Did you mean `Yichus/Spec`?"],
-  ["none.bosatsu", "none.bosatsu: there is no such file or folder."],
+  ["none.bosatsu", "none.bosatsu: no such file or directory."],
 ])("%s is refused", async (what, why) => {
   expect(await yichusOver(files, "doc", what)).toMatchObject({ status: 2, error: `${why}\n` });
 });

@@ -95,8 +95,11 @@ test("a bound that is reached: exit 1, and nothing unknown is called known", asy
 
 test.each<readonly [readonly string[], string]>([
   [["apart.json", "--bound", "0"], "a whole number from 1 to 999999999, not"],
-  [["none.json"], "none.json: cannot be read: it was not handed over."],
-  [["apart.json", "--replay", "none.json"], "none.json: cannot be read: it was not handed over."],
+  [["none.json"], "none.json: cannot be read: no such file was provided."],
+  [
+    ["apart.json", "--replay", "none.json"],
+    "none.json: cannot be read: no such file was provided.",
+  ],
   [["account.bosatsu"], "account.bosatsu:1:1: expected a value, found `#`."],
   [["apart.json", "--format", "xml"], "--format takes text or json"],
 ])("interleave --scenario %j", async ([scenario = "", ...more], expected) => {

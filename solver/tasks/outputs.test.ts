@@ -54,10 +54,10 @@ const account = "account.bosatsu account.properties.bosatsu";
 
 describe("is refused, with every file as it was:", () => {
   test.each([
-    [`${admit} --result ledger_handlers.bosatsu`, "it is an input"],
-    [`${admit} --result second-name.json`, "the input batch-sample.json by another path"],
-    [`${admit} --carry x.json --result x.json`, "it is named for two outputs"],
-    [`${admit} --carry none/q.json --result r.json`, "there is no such file or folder"],
+    [`${admit} --result ledger_handlers.bosatsu`, "it would overwrite an input"],
+    [`${admit} --result second-name.json`, "the input batch-sample.json;"],
+    [`${admit} --carry x.json --result x.json`, "it is used for two outputs"],
+    [`${admit} --carry none/q.json --result r.json`, "no such file or directory"],
     [`interleave ${account} --scenario apart.json --result ./apart.json`, "the input apart.json"],
   ])("%s", (line, why) => {
     const before = files();
@@ -77,5 +77,5 @@ test("a folder of sources may hold the result, again and again", () => {
   const line = "interleave all --scenario apart.json --result all/r.json";
   expect([yichus(line).status, yichus(line).status]).toEqual([1, 1]);
   const { stderr } = yichus(line.replace("all/r.json", "linked/all/account.bosatsu"));
-  expect(stderr).toContain("it is the input all/account.bosatsu by another path");
+  expect(stderr).toContain("it would overwrite the input all/account.bosatsu;");
 });

@@ -32,7 +32,7 @@ type Found =
 
 function filesAt(files: Files, path: string): Found {
   const kind = files.kind(path);
-  if (kind === undefined) return { ok: false, fault: `${path}: there is no such file or folder.` };
+  if (kind === undefined) return { ok: false, fault: `${path}: no such file or directory.` };
   if (kind === "file") return { ok: true, paths: [path] };
   const paths = filesUnder(path, ending, files);
   if (paths.length > 0) return { ok: true, paths };

@@ -201,7 +201,7 @@ test = Assertion(True, "fine")
 test("files that cannot be read: status 2", async () => {
   const { error, status } = await run({}, "nowhere.bosatsu");
   expect(status).toBe(2);
-  expect(error).toContain("nowhere.bosatsu: there is no such file or folder.");
+  expect(error).toContain("nowhere.bosatsu: no such file or directory.");
 });
 
 const two = {

@@ -131,9 +131,14 @@ const rows: readonly Row[] = [
     "a number without end",
     admit,
     operation("9".repeat(numberLengthMax + 1)),
-    `file:1:48: a number of more than ${numberLengthMax} characters.`,
+    `file:1:48: the number is longer than ${numberLengthMax} characters.`,
   ],
-  ["a number that is infinite", admit, operation("1e999"), "file:1:48: a number that no double"],
+  [
+    "a number that is infinite",
+    admit,
+    operation("1e999"),
+    "file:1:48: the number is outside the range",
+  ],
   [
     "a name of 10 MB",
     admit,
@@ -170,7 +175,7 @@ const rows: readonly Row[] = [
     "a table in an encoding that nothing tells",
     importing,
     Uint8Array.of(0xcf, 0xf0, 0xe8, 0xe2, 0xe5, 0xf2),
-    "line 1 is no UTF-8, and nothing says what it is",
+    "line 1 is not valid UTF-8 and the encoding could not be detected",
   ],
   [
     "a table with two people of one name",
@@ -188,7 +193,7 @@ const rows: readonly Row[] = [
     "an amount of a million zeros",
     importing,
     goodTable.replace("10.00", `1.${"0".repeat(1e6)}1`),
-    "characters more is not an amount of its currency",
+    "more characters is not an amount of its currency",
   ],
   [
     "events with a key twice",
@@ -218,7 +223,7 @@ const rows: readonly Row[] = [
     "a title of 10 MB",
     balances,
     events.replace('"title": "', `"title": "${"a".repeat(1e7)}`),
-    "characters more. Correct the value.",
+    "more characters. Correct the value.",
   ],
 ];
 
@@ -259,13 +264,9 @@ describe("a file that is not what it should be", () => {
 describe("a place that is not what it should be", () => {
   const devices = existsSync("/dev/zero");
   const places: readonly (readonly [title: string, words: () => Words, sentence: string])[] = [
-    [
-      "a file in the place of a folder",
-      () => check("table.csv/x"),
-      "there is no such file or folder",
-    ],
-    ["a folder in the place of a batch", () => admit("."), ".: cannot be read: it is a folder"],
-    ["a folder in the place of events", () => balances("."), "cannot read .: it is a folder"],
+    ["a file in the place of a folder", () => check("table.csv/x"), "no such file or directory"],
+    ["a folder in the place of a batch", () => admit("."), ".: cannot be read: it is a directory"],
+    ["a folder in the place of events", () => balances("."), "cannot read .: it is a directory"],
     [
       "a ledger in a file",
       () => ["evenly", "balances", "--data", "table.csv"],
@@ -279,17 +280,17 @@ describe("a place that is not what it should be", () => {
     [
       "a result in the place of a folder",
       () => [...importing("table.csv").slice(0, -1), "."],
-      ".: cannot be written: it is a folder",
+      ".: cannot be written: it is a directory",
     ],
     [
       "a result in no folder",
       () => [...importing("table.csv").slice(0, -1), "no/r"],
-      "no/r: cannot be written: there is no such file or folder",
+      "no/r: cannot be written: no such file or directory",
     ],
     [
       "a result out of the folder, into nothing",
       () => [...admit("batch.json").slice(0, -1), "../no/such/r"],
-      "../no/such/r: cannot be written: there is no such file or folder",
+      "../no/such/r: cannot be written: no such file or directory",
     ],
     ...(devices
       ? ([
@@ -357,7 +358,7 @@ describe("a disk that takes nothing", () => {
     (_, words) => {
       write("result.json", "old");
       const { status, stderr } = shell('ulimit -f 100; exec "$0" "$@"', words());
-      expect(stderr).toMatch(/larger than this process may write/);
+      expect(stderr).toMatch(/file size limit was exceeded/);
       expect(status).toBe(2);
       expect(readFileSync(path.join(folder, "result.json"), "utf8")).toBe("old");
       rmSync(path.join(folder, "result.json"));

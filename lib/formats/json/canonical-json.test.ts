@@ -11,10 +11,10 @@ describe("canonical text", () => {
   });
 
   test.for([
-    [{ a: [Number.NaN] }, "/a/0: NaN has no exact JSON text"],
-    [{ a: -0 }, "/a: 0 has no exact JSON text"],
-    [{ a: 0.5 }, "/a: 0.5 has no exact JSON text"],
-    [{ a: 2 ** 53 }, "/a: 9007199254740992 has no exact JSON text"],
+    [{ a: [Number.NaN] }, "/a/0: NaN cannot be represented exactly in JSON"],
+    [{ a: -0 }, "/a: 0 cannot be represented exactly in JSON"],
+    [{ a: 0.5 }, "/a: 0.5 cannot be represented exactly in JSON"],
+    [{ a: 2 ** 53 }, "/a: 9007199254740992 cannot be represented exactly in JSON"],
     [{ a: 1n }, "/a: bigint is not JSON"],
     [{ a: undefined }, "/a: undefined is not JSON"],
     [{ a: { 10: "x" } }, '/a: the key "10" would be reordered'],

@@ -23,7 +23,9 @@ function refuseInexact(value: unknown, pointer: string): void {
   if (value === null || typeof value === "string" || typeof value === "boolean") return;
   if (typeof value === "number") {
     if (Number.isSafeInteger(value) && !Object.is(value, -0)) return;
-    throw new Error(`${pointer}: ${String(value)} has no exact JSON text; use a decimal string`);
+    throw new Error(
+      `${pointer}: ${String(value)} cannot be represented exactly in JSON; use a decimal string`,
+    );
   }
   if (Array.isArray(value)) {
     for (const [index, item] of value.entries()) refuseInexact(item, `${pointer}/${index}`);

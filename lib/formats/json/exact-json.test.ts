@@ -45,19 +45,19 @@ describe("refusals", () => {
     ["[1 2]", "1:4 expected `,` or `]`, found `2`"],
     ['{"a" 1}', "1:6 expected `:`, found `1`"],
     ["{a: 1}", "1:2 expected a key in double quotes, found `a`"],
-    ["", "1:1 expected a value, found the end of the text"],
-    ["01", "1:2 expected the end, found `1`"],
+    ["", "1:1 expected a value, found end of input"],
+    ["01", "1:2 expected end of input, found `1`"],
     ["[-]", "1:2 expected a value, found `-`"],
-    ['"a\nb"', "1:1 this text has no closing quote, or an escape that JSON does not know"],
-    ['"\\q"', "1:1 this text has no closing quote, or an escape that JSON does not know"],
+    ['"a\nb"', "1:1 unterminated string or invalid escape sequence"],
+    ['"\\q"', "1:1 unterminated string or invalid escape sequence"],
     ["\u00a01", "1:1 expected a value, found the character U+00A0"],
     ["[\0]", "1:2 expected a value, found the character U+0000"],
     ["[\u202e]", "1:2 expected a value, found the character U+202E"],
     ["\ufeff[1,]", "1:4 expected a value, found `]`"],
     ["\ufeff\ufeff[]", "1:1 expected a value, found the character U+FEFF"],
-    ['["\\"', "1:2 this text has no closing quote, or an escape that JSON does not know"],
-    ['"\\u12"', "1:1 this text has no closing quote, or an escape that JSON does not know"],
-    ["[1,1e309]", "1:4 a number that no double can hold"],
+    ['["\\"', "1:2 unterminated string or invalid escape sequence"],
+    ['"\\u12"', "1:1 unterminated string or invalid escape sequence"],
+    ["[1,1e309]", "1:4 the number is outside the range of a double"],
   ] as const;
   for (const [text, expected] of rows) {
     test(JSON.stringify(text), () => {
@@ -83,7 +83,7 @@ test("a long text, with or without escapes, is read; a number has a length", () 
   expect(typeof read("9".repeat(numberLengthMax))).toBe("bigint");
   expect(readExactJson(`[1, ${"9".repeat(numberLengthMax + 1)}]`)).toEqual({
     ok: false,
-    problem: { line: 1, column: 5, message: "a number of more than 100000 characters" },
+    problem: { line: 1, column: 5, message: "the number is longer than 100000 characters" },
   });
 });
 

@@ -91,7 +91,7 @@ function readWith(marked: string, read: (cursor: Cursor) => ExactJson): ReadJson
     const value = read(cursor);
     skipBlanks(cursor);
     if (cursor.at < text.length)
-      throw new Refusal(`expected the end, found ${found(cursor)}`, cursor.at);
+      throw new Refusal(`expected end of input, found ${found(cursor)}`, cursor.at);
     return { ok: true, value };
   } catch (error) {
     if (!(error instanceof Refusal)) throw error;
@@ -134,11 +134,11 @@ function readNumber(cursor: Cursor): bigint | number | undefined {
   const number = match(cursor, /-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?/y);
   if (number === undefined) return undefined;
   if (number.length > numberLengthMax) {
-    return refuse(`a number of more than ${numberLengthMax} characters`, start);
+    return refuse(`the number is longer than ${numberLengthMax} characters`, start);
   }
   if (!/[.eE]/.test(number)) return BigInt(number);
   const value = Number(number);
-  if (!Number.isFinite(value)) return refuse("a number that no double can hold", start);
+  if (!Number.isFinite(value)) return refuse("the number is outside the range of a double", start);
   const digits = Object.is(value, -0) ? undefined : wholeDigits(number);
   return digits === undefined ? value : BigInt(digits);
 }
@@ -209,7 +209,7 @@ function readString(cursor: Cursor): string {
   throw new Refusal(stringRefusal, start);
 }
 
-const stringRefusal = "this text has no closing quote, or an escape that JSON does not know";
+const stringRefusal = "unterminated string or invalid escape sequence";
 
 /** Decodes the escapes of the quoted string between `start` and the cursor. */
 function unescaped({ text, at }: Cursor, start: number): string {
@@ -254,7 +254,7 @@ function skipBlanks(cursor: Cursor): void {
 /** Describes the character at the cursor, by code point if it is invisible or changes text direction. */
 function found({ text, at }: Cursor): string {
   const point = text.codePointAt(at);
-  if (point === undefined) return "the end of the text";
+  if (point === undefined) return "end of input";
   const character = String.fromCodePoint(point);
   if (/^[\p{L}\p{N}\p{P}\p{S}]$/u.test(character)) return `\`${character}\``;
   return `the character U+${point.toString(16).toUpperCase().padStart(4, "0")}`;

@@ -29,9 +29,9 @@ test("operations are decoded in arrival order", () => {
 
 describe("refusals", () => {
   const rows = [
-    ["[", "json at 1:2: expected a value, found the end of the text"],
+    ["[", "json at 1:2: expected a value, found end of input"],
     // A syntax error takes precedence over earlier problems.
-    ["[3, ", "json at 1:5: expected a value, found the end of the text"],
+    ["[3, ", "json at 1:5: expected a value, found end of input"],
     ["{}", "wrong type : expected an array of operations, found an object"],
     ["[3]", "wrong type /0: expected an object with id, operation and input, found a number"],
     [

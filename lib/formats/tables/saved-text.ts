@@ -20,7 +20,7 @@ export function savedText(octets: Uint8Array, encoding?: string): SavedText {
   if (text !== undefined) return { ok: true, text };
   const western = inWindows1252(octets);
   if (!strange.test(western)) return { ok: true, text: western, taken: "Windows-1252" };
-  const why = `line ${firstOddLine(octets)} is no UTF-8, and nothing says what it is; save it as UTF-8, or name its encoding`;
+  const why = `line ${firstOddLine(octets)} is not valid UTF-8 and the encoding could not be detected; save the file as UTF-8 or specify its encoding`;
   return { ok: false, why };
 }
 
@@ -29,9 +29,9 @@ function inEncoding(octets: Uint8Array, encoding: string): SavedText {
     const { encoding: name } = new TextDecoder(encoding);
     if (name === "windows-1252") return { ok: true, text: inWindows1252(octets) };
     const text = decoded(octets, name);
-    return text === undefined ? { ok: false, why: `it is no ${name} text` } : { ok: true, text };
+    return text === undefined ? { ok: false, why: `it is not valid ${name}` } : { ok: true, text };
   } catch {
-    const why = `"${encoding}" is not an encoding; give one such as windows-1250 or shift_jis`;
+    const why = `unknown encoding "${encoding}"; use a name such as windows-1250 or shift_jis`;
     return { ok: false, why };
   }
 }

@@ -34,16 +34,16 @@ describe("a text as people save it", () => {
   ])("%s is not guessed, and read where its encoding is named", (_name, encoding, word, read) => {
     const octets = Uint8Array.from([...Buffer.from("a,b\n"), ...word]);
     const why =
-      "line 2 is no UTF-8, and nothing says what it is; save it as UTF-8, or name its encoding";
+      "line 2 is not valid UTF-8 and the encoding could not be detected; save the file as UTF-8 or specify its encoding";
     expect(savedText(octets)).toEqual({ ok: false, why });
     expect(savedText(octets, encoding)).toEqual({ ok: true, text: `a,b\n${read}` });
   });
 
   test("one odd octet in UTF-8 does not make every letter another one", () => {
     expect(savedText(Buffer.concat([Buffer.from("Åsa\n"), Buffer.of(0xe9)]))).toMatchObject({
-      why: expect.stringMatching(/^line 2 is no UTF-8/),
+      why: expect.stringMatching(/^line 2 is not valid UTF-8/),
     });
-    expect(savedText(Buffer.of(0xe9), "utf-8")).toMatchObject({ why: "it is no utf-8 text" });
+    expect(savedText(Buffer.of(0xe9), "utf-8")).toMatchObject({ why: "it is not valid utf-8" });
     expect(savedText(Buffer.of(0xe9), "klingon")).toMatchObject({ ok: false });
   });
 });

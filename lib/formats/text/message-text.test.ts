@@ -18,5 +18,5 @@ test.each([
 
 test("a long text is cut, and how much is missing is said", () => {
   const shown = inMessage("a".repeat(quotedMax + 7));
-  expect(shown).toBe(`"${"a".repeat(quotedMax)}" and 7 characters more`);
+  expect(shown).toBe(`"${"a".repeat(quotedMax)}" and 7 more characters`);
 });

@@ -11,7 +11,7 @@ export function inMessage(text: string): string {
     escaped,
   );
   return text.length > quotedMax
-    ? `${shown} and ${text.length - quotedMax} characters more`
+    ? `${shown} and ${text.length - quotedMax} more characters`
     : shown;
 }
 

@@ -54,11 +54,11 @@ test.each([
   ['source,target,amount\nA,"B,1\n', "batch: row 2: a quote is not closed"],
   [
     '{"id":"a","operation":"transfer","input":{}}\n{"id":"a"',
-    "batch:2:10: expected `,` or `}`, found the end of the text.",
+    "batch:2:10: expected `,` or `}`, found end of input.",
   ],
   ['{"id":"a","operation":"transfer","input":{}}\n', "batch:1: at /input/source: "],
   ['{"operations": []}', "expected an array of operations, found an object"],
-  ["", "expected a value, found the end of the text"],
+  ["", "expected a value, found end of input"],
 ])("%j is refused with its place", async (text, sentence) => {
   const answer = await answerTo(text);
   expect(answer.ok ? "" : answer.printed).toContain(sentence);
