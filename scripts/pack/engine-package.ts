@@ -9,7 +9,7 @@ export async function enginePackage(): Promise<NpmPackage> {
   const { files, inputs } = await bundleEngine();
   return npmPackage({
     workspace: "engine",
-    readme: "README.md",
+    readme: ["engine/README.md"],
     oldestNode,
     modules: { ".": { types: "./bin/index.d.ts", default: "./bin/index.mjs" } },
     fields: { bin: { receipts: "bin/receipts.mjs" } },

@@ -3,6 +3,7 @@ import { repositoryIn } from "@receipts/formats/site/repository-address.ts";
 import * as z from "zod";
 import { inRoot } from "../paths.ts";
 import { archiveOf } from "./archive.ts";
+import { assembleReadme } from "./readme.ts";
 import { thirdPartyNotice } from "./third-party.ts";
 
 export type NpmPackage = {
@@ -19,8 +20,8 @@ export type Modules = Readonly<Record<string, string | (Target & { readonly requ
 type Contents = {
   /** The directory whose package.json gives the name, version, licence and description. */
   readonly workspace: string;
-  /** The file in the workspace that becomes README.md. */
-  readonly readme: string;
+  /** The Markdown pages that are joined into README.md, relative to the repository. */
+  readonly readme: readonly string[];
   readonly oldestNode: string;
   readonly modules: Modules;
   /** Further fields of package.json. */
@@ -57,10 +58,11 @@ export async function npmPackage(contents: Contents): Promise<NpmPackage> {
     ...node10Fields(modules),
     ...fields,
   };
+  const pages = readme.map((file) => ({ file, text: readFileSync(inRoot(file), "utf8") }));
   const all = new Map([
     ...files,
     ["package.json", Buffer.from(`${JSON.stringify(manifest, null, 2)}\n`)],
-    ["README.md", readFileSync(inRoot(workspace, readme))],
+    ["README.md", Buffer.from(assembleReadme(name, pages, repositoryUrl()))],
     ["LICENSE", readFileSync(inRoot("LICENSE"))],
     ["THIRD-PARTY.txt", Buffer.from(thirdPartyNotice(bundled))],
   ]);
@@ -74,13 +76,17 @@ export function manifestIn(workspace: string): z.output<typeof manifestSchema> {
 
 /** Returns `repository`, `homepage` and `bugs`, or no fields when the repository's address is unknown. */
 export function repositoryFields(workspace: string): object {
-  const address = repositoryIn(process.env)?.replace(/(?:\.git)?\/*$/, "");
+  const address = repositoryUrl();
   if (address === undefined) return {};
   return {
     repository: { type: "git", url: `git+${address}.git`, directory: workspace },
     homepage: `${address}#readme`,
     bugs: { url: `${address}/issues` },
   };
+}
+
+function repositoryUrl(): string | undefined {
+  return repositoryIn(process.env)?.replace(/(?:\.git)?\/*$/, "");
 }
 
 /** Repeats `exports` in the fields that TypeScript reads with `moduleResolution: node10`. */

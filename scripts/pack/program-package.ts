@@ -18,13 +18,19 @@ import {
 
 type Program = (typeof programsTakenHome)[number];
 
-/** Each program's folder, the dependencies that stay outside its bundle, and its example. */
+/** Each program's folder, the dependencies that stay outside its bundle, its example, and the pages of its README. */
 const contents = {
-  yichus: { folder: "solver", kept: [], example: "content/demos/admission" },
+  yichus: {
+    folder: "solver",
+    readme: ["solver/PACKAGE.md"],
+    kept: [],
+    example: "content/demos/admission",
+  },
   evenly: {
     folder: "ledger",
     kept: ["@electric-sql/pglite"],
     example: "content/demos/ledger/kyoto",
+    readme: ["ledger/PACKAGE.md"],
   },
 } as const satisfies Record<Program, unknown>;
 
@@ -39,6 +45,7 @@ const madeFrom = [
   "package-lock.json",
   "tsconfig.json",
   "LICENSE",
+  "docs/**/*.md",
   "{solver,ledger,lib,scripts/pack,scripts/programs}/**/*.{ts,mjs,json,md,sql}",
   "content/demos/{admission,ledger/kyoto}/**/*.*",
 ];
@@ -58,7 +65,7 @@ export async function programPackage(program: Program): Promise<NpmPackage> {
 }
 
 async function makePackage(program: Program): Promise<NpmPackage> {
-  const { folder, kept, example } = contents[program];
+  const { folder, kept, example, readme } = contents[program];
   const bin = inRoot("build", "packages", program, "bin");
   await rm(path.dirname(bin), { recursive: true, force: true });
   await mkdir(bin, { recursive: true });
@@ -86,7 +93,7 @@ async function makePackage(program: Program): Promise<NpmPackage> {
   const { dependencies } = manifestIn(folder);
   return npmPackage({
     workspace: folder,
-    readme: "PACKAGE.md",
+    readme,
     oldestNode,
     modules: modulesOf(program),
     fields: {
