@@ -129,6 +129,17 @@ test("publish replaces nothing of the author's", () => {
   }
 });
 
+test.for(["rerun.json", "reuse.json", "cities/people/people.json"])(
+  "rerun succeeds and rewrites a truncated artifacts/%s",
+  (name) => {
+    acceptedProject();
+    write(`artifacts/${name}`, read(`artifacts/${name}`).slice(0, 10));
+    const { status, said } = receipts("rerun");
+    expect(status, said).toBe(0);
+    expect(JSON.parse(read(`artifacts/${name}`))).toBeTypeOf("object");
+  },
+);
+
 describe("only what changed is executed", () => {
   const clock = ["--", "python3", "-c", "import time; print(time.time_ns())"] as const;
   const result = () => read("artifacts/now/clock/stdout.txt");
@@ -201,6 +212,26 @@ describe("figures in Markdown", () => {
     expect(said).toContain(
       "README.md:1: cities/people people.json /people is 1818353; the text says 2000000",
     );
+  });
+
+  test("markers in a nested project are neither checked nor rewritten", () => {
+    acceptedProject();
+    mkdirSync(path.join(folder, "nested"));
+    write("nested/deploy-manifest.json", read("deploy-manifest.json"));
+    write("nested/README.md", text);
+    expect(receipts("rerun").status).toBe(0);
+    expect(receipts("accept").status).toBe(0);
+    expect(read("nested/README.md")).toBe(text);
+  });
+
+  test("markers in a directory that was published into are still checked, except in its sources/", () => {
+    acceptedProject();
+    expect(receipts("publish", "docs").status).toBe(0);
+    write("docs/index.md", text);
+    write("docs/sources/copy.md", text);
+    const { status, said } = receipts("rerun");
+    expect([status, said]).toEqual([1, expect.stringContaining("docs/index.md:1:")]);
+    expect(said).not.toContain("copy.md");
   });
 });
 

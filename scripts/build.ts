@@ -17,11 +17,12 @@ import {
 } from "receipts/publishing/previous.ts";
 import { publish } from "receipts/publishing/publish.ts";
 import type { Judged } from "receipts/runs/compare.ts";
-import { readManifest, UnreadableManifest } from "receipts/runs/manifest-file.ts";
+import { readManifest } from "receipts/runs/manifest-file.ts";
 import { followed } from "receipts/runs/progress.ts";
 import { canPublish, explanation, reportToWorkflow, tally } from "receipts/runs/report.ts";
 import { type Rerun, rerunAll, writeAll } from "receipts/runs/rerun-all.ts";
 import { joinShards } from "receipts/runs/shards.ts";
+import { UnusableFile } from "receipts/runs/unusable-file.ts";
 import { readArguments } from "./arguments.ts";
 import { checkSite, type SiteProblem } from "./pages/check-site.ts";
 import { type KeptFiles, keepFiles } from "./pages/kept-files.ts";
@@ -104,7 +105,7 @@ async function orUnreadable(work: () => Promise<number>): Promise<number> {
   try {
     return await work();
   } catch (error) {
-    if (!(error instanceof UnreadableManifest || error instanceof NoAnswer)) throw error;
+    if (!(error instanceof UnusableFile || error instanceof NoAnswer)) throw error;
     complain(`build: ${error.message}`);
     return 2;
   }

@@ -1,7 +1,7 @@
-import { readdirSync, readFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { writeFile } from "node:fs/promises";
 import path from "node:path";
-import { inRoot } from "../project.ts";
+import { inRoot, manifestPath } from "../project.ts";
 import { acceptedOutputs, filesOf } from "../runs/accepted.ts";
 import type { Rerun } from "../runs/rerun-all.ts";
 import { fillMarks, markedRuns } from "./fill-marks.ts";
@@ -45,11 +45,17 @@ async function resultsOf(
   return results;
 }
 
-/** Returns every Markdown file below a folder of the project, sorted. */
+/** Returns the project's own Markdown files below a directory, sorted. */
 function markdownBelow(folder: string): readonly string[] {
+  const has = (name: string) => folder !== "" && existsSync(inRoot(folder, name));
+  // A directory with its own manifest is another project, whose markers name its own runs. The exception is a
+  // directory that was published into, such as docs/: the author's pages are there, next to copies of the inputs.
+  const isPublished = has(manifestPath) && has("SHA256SUMS");
+  if (has(manifestPath) && !isPublished) return [];
   const entries = readdirSync(inRoot(folder), { withFileTypes: true });
   return entries
     .filter(({ name }) => !name.startsWith(".") && !skipped.has(name))
+    .filter(({ name }) => !(isPublished && name === "sources"))
     .flatMap((entry) => {
       const file = path.posix.join(folder, entry.name);
       if (entry.isDirectory()) return markdownBelow(file);

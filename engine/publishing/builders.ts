@@ -4,6 +4,7 @@ import { type Builders, decodeBuilders } from "@receipts/formats/engine/builders
 import { encodeManifest } from "@receipts/formats/engine/manifest.ts";
 import { sha256 } from "../runs/differences.ts";
 import type { Rerun } from "../runs/rerun-all.ts";
+import { UnusableFile } from "../runs/unusable-file.ts";
 import { workflowLog } from "./execution-report.ts";
 
 /** Returns this machine's description and its verdict on each row, for `builders.json`. */
@@ -34,16 +35,28 @@ export async function withOthers(own: Builders, files: readonly string[]): Promi
   for (const file of files) {
     const text = await readFile(file, "utf8").catch(() => undefined);
     if (text === undefined) continue;
-    const other = decodeBuilders(text);
+    const other = buildersIn(file, text);
     if (other.manifest.sha256 !== own.manifest.sha256) {
-      throw new Error(`${file} speaks of another deploy-manifest.json`);
+      throw new UnusableFile(
+        `${file}: written for a different deploy-manifest.json. ${writeAgain}`,
+      );
     }
     builders.push(...other.builders);
   }
   return { ...own, builders };
 }
 
-/** Returns a line for each row that another machine executed with a different verdict. */
+const writeAgain = "Write it again with `rerun --builder`.";
+
+function buildersIn(file: string, text: string): Builders {
+  try {
+    return decodeBuilders(text);
+  } catch (cause) {
+    throw new UnusableFile(`${file}: truncated or not a builders file. ${writeAgain}`, { cause });
+  }
+}
+
+/** Returns a line for each run that another machine executed with a different verdict. */
 export function disagreements({ builders: [own, ...others] }: Builders): readonly string[] {
   const verdicts = new Map(own?.runs.map(({ id, verdict }) => [id, verdict]));
   return others.flatMap(({ system, architecture, runs }) =>

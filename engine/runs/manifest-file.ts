@@ -3,12 +3,13 @@ import type { Manifest, Run } from "@receipts/formats/engine/manifest.ts";
 import { decodeManifest } from "@receipts/formats/engine/manifest.ts";
 import { ZodError } from "zod";
 import { inRoot, manifestPath } from "../project.ts";
+import { UnusableFile } from "./unusable-file.ts";
 
 /** The checked-in manifest with its text, for comparing bytes and for naming lines. */
 export type ManifestFile = { readonly text: string; readonly manifest: Manifest };
 
 /** The manifest cannot be read: the message names the file and the place in it. */
-export class UnreadableManifest extends Error {}
+export class UnreadableManifest extends UnusableFile {}
 
 /** Reads the manifest. Throws `UnreadableManifest`. */
 export async function readManifest(): Promise<ManifestFile> {

@@ -8,6 +8,7 @@ import { encodeRerunReport, rerunReportSchema } from "@receipts/formats/engine/r
 import { artifactsFolder, inRoot, root } from "../project.ts";
 import { acceptedOutputs, filesOf, type Outputs } from "./accepted.ts";
 import { heldToAccepted, type Judged, judge, judgeSecond, judgeUnavailable } from "./compare.ts";
+import { parsedJson } from "./differences.ts";
 import type { Execution } from "./execute.ts";
 import { execute, plainSurroundings, readMaterials, strangeSurroundings } from "./execute.ts";
 import { type ManifestFile, readManifest } from "./manifest-file.ts";
@@ -136,7 +137,7 @@ export async function writeReport(
 /** Returns the findings of the last pass; none where its report is missing or cannot be read. */
 export async function earlierReport(): Promise<RerunReport["runs"]> {
   const text = await readFile(inRoot(artifactsFolder, "rerun.json"), "utf8").catch(() => "null");
-  return rerunReportSchema.safeParse(JSON.parse(text)).data?.runs ?? [];
+  return rerunReportSchema.safeParse(parsedJson(text)).data?.runs ?? [];
 }
 
 /** Builds the result of a pass from its judged rows, in the manifest's order. */

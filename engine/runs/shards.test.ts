@@ -92,13 +92,23 @@ test.for([
     "of another manifest",
     (folder: string) =>
       edit(path.join(folder, "shard-3/shard.json"), /"manifest": "../, '"manifest": "00'),
-    "of another deploy-manifest.json",
+    "saved from a different deploy-manifest.json",
+  ],
+  [
+    "truncated",
+    (folder: string) => edit(path.join(folder, "shard-2/shard.json"), /"usage".*/s, ""),
+    "shard-2/shard.json: missing, truncated or not a shard file",
+  ],
+  [
+    "missing an output stream",
+    (folder: string) => rmSync(path.join(folder, "shard-1/runs/admission/escrow/stdout.txt")),
+    "escrow/stdout.txt: missing or unreadable",
   ],
   [
     "made from another source",
     (folder: string) =>
       edit(path.join(folder, "shard-1/shard.json"), /(batch-sample\.json": ")../, "$100"),
-    "ran over another content/demos/admission/batch-sample.json",
+    "ran with a different version of content/demos/admission/batch-sample.json",
   ],
 ] as const)("a shard that is %s stops the join", async ([, change, message]) => {
   await expect(joinedAfter(change)).rejects.toThrow(message);

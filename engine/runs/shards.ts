@@ -5,10 +5,11 @@ import { z } from "zod";
 import { root } from "../project.ts";
 import { filesOf } from "./accepted.ts";
 import { heldToAccepted, type Judged, judge } from "./compare.ts";
-import { sha256 } from "./differences.ts";
+import { parsedJson, sha256 } from "./differences.ts";
 import { type Execution, readMaterials } from "./execute.ts";
 import { readManifest } from "./manifest-file.ts";
 import { concluded, type Rerun } from "./rerun-all.ts";
+import { UnusableFile } from "./unusable-file.ts";
 
 // Rows spread over machines: each leaves what its rows gave in a folder, and one machine joins them.
 // The verdicts of a shard do not travel. Its bytes do, and they are compared anew where they are joined.
@@ -93,14 +94,25 @@ export async function joinShards(
 
 type Saved = ReadonlyMap<string, { readonly run: ShardRun; readonly folder: string }>;
 
+function unusable(problem: string): UnusableFile {
+  return new UnusableFile(`${problem}. Save the shard again with \`rerun --save\`.`);
+}
+
 async function readShards(folder: string, manifest: string): Promise<Saved> {
   const saved = new Map<string, { readonly run: ShardRun; readonly folder: string }>();
   for (const own of await shardFolders(folder)) {
-    const shard = shardSchema.parse(JSON.parse(await readFile(path.join(own, shardName), "utf8")));
-    if (shard.manifest !== manifest) throw new Error(`${own} is of another deploy-manifest.json`);
+    const file = path.join(own, shardName);
+    const text = await readFile(file, "utf8").catch(() => "");
+    const shard = shardSchema.safeParse(parsedJson(text)).data;
+    if (shard === undefined) throw unusable(`${file}: missing, truncated or not a shard file`);
+    if (shard.manifest !== manifest) {
+      throw unusable(`${file}: saved from a different deploy-manifest.json`);
+    }
     for (const run of shard.runs) {
       const twin = saved.get(run.id);
-      if (twin !== undefined) throw new Error(`${run.id} is in two shards: ${twin.folder}, ${own}`);
+      if (twin !== undefined) {
+        throw new UnusableFile(`${run.id} is in two shards: ${twin.folder}, ${own}. Remove one.`);
+      }
       saved.set(run.id, { run, folder: path.join(own, "runs", run.id) });
     }
   }
@@ -112,21 +124,26 @@ async function readShards(folder: string, manifest: string): Promise<Saved> {
  * subfolder.
  */
 async function shardFolders(folder: string): Promise<readonly string[]> {
-  const entries = await readdir(folder, { withFileTypes: true });
+  const entries = await readdir(folder, { withFileTypes: true }).catch(() => {
+    throw unusable(`${folder}: not a readable directory`);
+  });
   if (entries.some(({ name }) => name === shardName)) return [folder];
   return entries.filter((entry) => entry.isDirectory()).map(({ name }) => path.join(folder, name));
 }
 
 async function executionOf(run: Run, saved: Saved): Promise<Execution> {
   const found = saved.get(run.id);
-  if (found === undefined) throw new Error(`${run.id} is in no shard: was its machine left out?`);
+  if (found === undefined) throw unusable(`${run.id} is in no shard`);
   const { exitCode, undeclared, materials: digests, usage } = found.run;
   const materials = await readMaterials(run, root);
   for (const [name, bytes] of materials) {
     if (digests[name] === sha256(bytes)) continue;
-    throw new Error(`${run.id} ran over another ${name} than the one here`);
+    throw unusable(`${run.id} ran with a different version of ${name}`);
   }
-  const read = (name: string) => readFile(path.join(found.folder, name));
+  const read = (name: string) =>
+    readFile(path.join(found.folder, name)).catch(() => {
+      throw unusable(`${path.join(found.folder, name)}: missing or unreadable`);
+    });
   const products = new Map<string, Buffer>();
   for (const { name } of run.products) {
     const bytes = await read(name).catch(() => undefined);
