@@ -2,29 +2,46 @@ import { checkMarkedFiles } from "./markdown/marked-files.ts";
 import { thisBuilder } from "./publishing/builders.ts";
 import { sinceDeploy } from "./publishing/previous.ts";
 import { type Published, publish } from "./publishing/publish.ts";
+import type { Judged } from "./runs/compare.ts";
 import { providedByProject } from "./runs/provided-by-project.ts";
 import { canPublish, explanation, tally } from "./runs/report.ts";
-import { type Rerun, rerunAll } from "./runs/rerun-all.ts";
+import { type Rerun as EngineRerun, rerunAll } from "./runs/rerun-all.ts";
 
 // The engine's public API, for programs such as a site builder's integration.
 
-export type { Published, Rerun };
+export type { Published };
 
-/** A result is not the one that was accepted: the message says which, where, and what to do. */
-export class NotGood extends Error {}
+/** The result of `refresh`: one entry in `runs` for each run in the manifest, and what `publishInto` needs. */
+export type Rerun = EngineRerun & {
+  readonly runs: readonly ({ readonly id: string } & Pick<
+    Judged,
+    "verdict" | "exitCode" | "isReused"
+  >)[];
+};
+
+/** A result differs from the accepted one. The message names the run, the difference and the fix. */
+export class ResultMismatchError extends Error {}
+
+/** @deprecated Use `ResultMismatchError`. */
+export const NotGood = ResultMismatchError;
+/** @deprecated Use `ResultMismatchError`. */
+export type NotGood = ResultMismatchError;
 
 /**
  * Executes the runs whose sources, program or tools have changed since they were last executed here; all of
- * them when asked to, in a workflow and in a deploy. Writes `artifacts/`. Throws `NotGood` when a result is
+ * them when asked to, in a workflow and in a deploy. Writes `artifacts/`. Throws `ResultMismatchError` when a result is
  * not what was accepted.
  */
 export async function refresh({
   all = false,
-  tell,
+  tell = () => undefined,
+  log = tell,
 }: {
   readonly all?: boolean;
   /** Receives each line of the report. */
-  readonly tell: (line: string) => void;
+  readonly log?: (line: string) => void;
+  /** @deprecated Use `log`. */
+  readonly tell?: (line: string) => void;
 }): Promise<Rerun> {
   const rerun = await rerunAll({
     provided: await providedByProject(),
@@ -35,17 +52,18 @@ export async function refresh({
   });
   const troubled = rerun.judged.filter(({ verdict }) => verdict !== "good");
   if (!canPublish(rerun.judged)) {
-    throw new NotGood([tally(rerun.judged), ...troubled.map(explanation)].join("\n\n"));
+    throw new ResultMismatchError([tally(rerun.judged), ...troubled.map(explanation)].join("\n\n"));
   }
   const stale = await checkMarkedFiles(rerun, { write: false });
   if (stale.length > 0) {
-    throw new NotGood(
-      [...stale, "`npx --no -- receipts accept` writes these figures anew."].join("\n"),
+    throw new ResultMismatchError(
+      [...stale, "Run `npx --no -- receipts accept` to update these figures."].join("\n"),
     );
   }
-  for (const each of troubled) tell(explanation(each));
-  tell(tally(rerun.judged));
-  return rerun;
+  for (const each of troubled) log(explanation(each));
+  log(tally(rerun.judged));
+  const runs = rerun.judged.map(({ row, findings: _, ...outcome }) => ({ id: row.id, ...outcome }));
+  return { ...rerun, runs };
 }
 
 /** Tells whether cached results may be used. CI and deploys always execute. */

@@ -118,6 +118,25 @@ describe("from an empty folder to a result that stays true", () => {
   });
 });
 
+test("the API's deprecated names behave like their replacements", () => {
+  acceptedProject();
+  const script = `import { writeFileSync } from "node:fs";
+    import { NotGood, refresh, ResultMismatchError } from "${new URL("./index.ts", import.meta.url)}";
+    const { runs } = await refresh({ all: true, log: (line) => console.log("log", line) });
+    const { judged } = await refresh({ all: true, tell: (line) => console.log("tell", line) });
+    console.log(runs[0].id, runs[0].verdict, judged[0].row.id);
+    writeFileSync("cities.csv", "city,people\\nKobe,1\\n");
+    const error = await refresh({}).catch((thrown) => thrown);
+    console.log(error instanceof ResultMismatchError, error instanceof NotGood);`;
+  const ran = spawnSync(process.execPath, ["--input-type=module", "-e", script], {
+    cwd: folder,
+    encoding: "utf8",
+  });
+  expect(ran.stdout, ran.stderr).toBe(
+    "log 1 run, 1 good\ntell 1 run, 1 good\ncities/people good cities/people\ntrue true\n",
+  );
+});
+
 test("publish replaces nothing of the author's", () => {
   acceptedProject();
   for (const place of [".", "public"]) {

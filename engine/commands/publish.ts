@@ -2,7 +2,7 @@ import { existsSync } from "node:fs";
 import path from "node:path";
 import { complain, say } from "@receipts/command-line/terminal.ts";
 import { CannotRun } from "@receipts/command-line/world.ts";
-import { NotGood, publishInto, refresh } from "../index.ts";
+import { publishInto, ResultMismatchError, refresh } from "../index.ts";
 import { ownFolders } from "../publishing/publish.ts";
 import { projectManifest } from "./project-manifest.ts";
 
@@ -25,13 +25,13 @@ export async function publish(folder: string): Promise<number> {
   refuseToReplace(path.resolve(folder), folder);
   const startedOn = new Date();
   try {
-    const rerun = await refresh({ all: true, tell: say });
+    const rerun = await refresh({ all: true, log: say });
     const { files, bytes } = await publishInto(path.resolve(folder), rerun, { startedOn });
     say(`${files} files, ${Math.ceil(bytes / 1024)} kB in ${folder}`);
     say(`Anyone can check them: node ${path.join(folder, "audit.mjs")}`);
     return 0;
   } catch (error) {
-    if (!(error instanceof NotGood)) throw error;
+    if (!(error instanceof ResultMismatchError)) throw error;
     complain(`${error.message}\n\npublish: nothing was written to ${folder}.`);
     return 1;
   }

@@ -1,17 +1,20 @@
 // The types of the `receipts` package. Generated declarations would expose the engine's internals and depend on zod,
 // so these are written out, and tests/packages/engine-package.test.ts has the compiler compare them with engine/index.ts.
 
+type Outcome = {
+  readonly verdict: "good" | "bad" | "fail" | "unknown" | "unavailable" | "edited";
+  /** Absent when no process was started. */
+  readonly exitCode?: number;
+  /** True when a cached result was used. */
+  readonly isReused?: boolean;
+};
+
 /** The result of `refresh`. Pass it to `publishInto` unchanged. */
 export type Rerun = {
   /** One entry for each run in the manifest. */
-  readonly judged: readonly {
-    readonly row: { readonly id: string };
-    readonly verdict: "good" | "bad" | "fail" | "unknown" | "unavailable" | "edited";
-    /** Absent when no process was started. */
-    readonly exitCode?: number;
-    /** True when a cached result was used. */
-    readonly isReused?: boolean;
-  }[];
+  readonly runs: readonly (Outcome & { readonly id: string })[];
+  /** @deprecated Use `runs`, whose entries have `id` in place of `row.id`. */
+  readonly judged: readonly (Outcome & { readonly row: { readonly id: string } })[];
   // The other fields are internal.
   readonly executions: unknown;
   readonly unavailable: unknown;
@@ -24,17 +27,24 @@ export type Rerun = {
 export type Published = { readonly files: number; readonly bytes: number };
 
 /** A result differs from the accepted one. The message names the run, the difference and the fix. */
-export declare class NotGood extends Error {}
+export declare class ResultMismatchError extends Error {}
+
+/** @deprecated Use `ResultMismatchError`. */
+export declare const NotGood: typeof ResultMismatchError;
+/** @deprecated Use `ResultMismatchError`. */
+export type NotGood = ResultMismatchError;
 
 /**
  * Executes the runs whose inputs, program or tools have changed, and writes `artifacts/`. Executes every run in CI
- * and in a deploy. Throws `NotGood` when a result differs from the accepted one.
+ * and in a deploy. Throws `ResultMismatchError` when a result differs from the accepted one.
  */
 export declare function refresh(options: {
   /** Execute every run, even if its result is cached. */
   readonly all?: boolean;
   /** Receives each line of the report. */
-  readonly tell: (line: string) => void;
+  readonly log?: (line: string) => void;
+  /** @deprecated Use `log`. */
+  readonly tell?: (line: string) => void;
 }): Promise<Rerun>;
 
 /** Returns whether cached results may be used with these environment variables. */

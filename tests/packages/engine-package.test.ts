@@ -49,10 +49,12 @@ test("does what its README shows, and refuses a changed cell as it says there", 
 });
 
 test("a program that imports every export of receipts compiles without other packages", () => {
-  const program = `import { mayReuse, NotGood, publishInto, refresh } from "receipts";
+  const program = `import { mayReuse, NotGood, publishInto, refresh, ResultMismatchError } from "receipts";
     const rerun = await refresh({ all: !mayReuse({}), tell: (line) => line.trim() });
     export const { files } = await publishInto("dist", rerun, { startedOn: new Date() });
     export const error: Error = new NotGood(rerun.judged[0]?.verdict);
+    const { runs } = await refresh({ log: (line) => line.trim() });
+    export const mismatch: NotGood = new ResultMismatchError(runs[0]?.id);
     // @ts-expect-error A Rerun has internal fields.
     await publishInto("dist", { judged: [] }, { startedOn: new Date() });`;
   writeFileSync(path.join(folder, "program.mts"), program);
