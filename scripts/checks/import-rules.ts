@@ -1,5 +1,5 @@
-// The import rules of ARCHITECTURE.md. After a change, run `node scripts/import-rules.ts` to regenerate the
-// configuration that biome.json extends.
+// The import rules of ARCHITECTURE.md. After a change, run `node scripts/start.mjs scripts/import-rules.ts` to
+// regenerate the configuration that biome.json extends.
 
 export type ImportRule = {
   readonly files: readonly string[];

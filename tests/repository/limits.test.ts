@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 
-const rows = readFileSync("LIMITS.md", "utf8")
+const rows = readFileSync("docs/limits.md", "utf8")
   .split("\n")
   .map((line) => /^\| (.+) \| (\d+) \| `(\w+)` \| `(\S+)` \| (.+) \|$/.exec(line))
   .flatMap((found) => {
