@@ -8,7 +8,7 @@ import { compiled } from "../bosatsu/inspect/inspect-sources.ts";
 import { definitionAt, usesOf } from "../bosatsu/inspect/uses.ts";
 import { librarySources } from "../bosatsu/library/sources.ts";
 import { declaredName } from "../bosatsu/library-selection.ts";
-import type { Place, Region, Source } from "../bosatsu/tree/source.ts";
+import type { Region, Source, SourceLocation } from "../bosatsu/tree/source.ts";
 
 // Diagnostics, hover, completion and renaming, independent of the language server protocol.
 
@@ -45,7 +45,7 @@ export function definitionIn(
   sources: readonly Source[],
   path: string,
   offset: number,
-): Place | undefined {
+): SourceLocation | undefined {
   return definitionAt(compiled(sources), path, offset);
 }
 
@@ -53,7 +53,7 @@ export function definitionIn(
 export function libraryNameAt({
   path,
   region,
-}: Place): { readonly package: string; readonly name: string } | undefined {
+}: SourceLocation): { readonly package: string; readonly name: string } | undefined {
   const source = librarySources.find((it) => it.path === path);
   const owner = source && declaredName(source);
   if (source === undefined || owner === undefined) return undefined;
@@ -83,7 +83,7 @@ export function completionsIn(
 }
 
 export type Renaming =
-  | { readonly ok: true; readonly edits: readonly (Place & { readonly text: string })[] }
+  | { readonly ok: true; readonly edits: readonly (SourceLocation & { readonly text: string })[] }
   | { readonly ok: false; readonly why: string };
 
 /**
@@ -127,7 +127,7 @@ function isUpper(name: string): boolean {
 /** Returns the first compiler message that the edits would introduce. */
 function newFault(
   sources: readonly Source[],
-  edits: readonly (Place & { readonly text: string })[],
+  edits: readonly (SourceLocation & { readonly text: string })[],
 ): string | undefined {
   const after = diagnosticsOf(
     compile(
@@ -146,7 +146,7 @@ function newFault(
 
 function edited(
   { path, text }: Source,
-  edits: readonly (Place & { readonly text: string })[],
+  edits: readonly (SourceLocation & { readonly text: string })[],
 ): Source {
   const own = edits.filter((edit) => edit.path === path);
   let result = text;

@@ -6,7 +6,7 @@ import {
   type Location,
   ResponseError,
 } from "vscode-languageserver/node";
-import type { Place, Source } from "../bosatsu/tree/source.ts";
+import type { Source, SourceLocation } from "../bosatsu/tree/source.ts";
 import { completionsIn, definitionIn, formatted, hoverAt } from "./answers.ts";
 import { libraryText } from "./library-files.ts";
 import { offsetAt, pathOf, rangeOf, uriOf } from "./places.ts";
@@ -43,7 +43,7 @@ export function answerQuestions(
     const loaded = load(textDocument.uri);
     return loaded && { ...loaded, offset: offsetAt(loaded.text, position) };
   };
-  const locationOf = ({ path: file, region }: Place): Location => {
+  const locationOf = ({ path: file, region }: SourceLocation): Location => {
     const text = textOf(project, file) ?? libraryText(file);
     const where = textOf(project, file) === undefined ? library.fileOf(file) : file;
     return { uri: uriOf(where), range: rangeOf(text, region) };
@@ -69,7 +69,7 @@ export function answerQuestions(
     const at = asked(params);
     const place = at && definitionIn(at.program, at.path, at.offset);
     if (at === undefined || place === undefined) return [];
-    const isDefinition = (use: Place) =>
+    const isDefinition = (use: SourceLocation) =>
       use.path === place.path && use.region.start === place.region.start;
     return referencesTo(project, place, at.path)
       .filter((use) => params.context.includeDeclaration || !isDefinition(use))

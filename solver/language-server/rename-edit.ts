@@ -3,13 +3,13 @@ import type { Files } from "@receipts/command-line/world.ts";
 import type { Position, TextEdit, WorkspaceEdit } from "vscode-languageserver";
 import { compiled } from "../bosatsu/inspect/inspect-sources.ts";
 import { declaredName, importsIn } from "../bosatsu/library-selection.ts";
-import type { Place, Source } from "../bosatsu/tree/source.ts";
+import type { Source, SourceLocation } from "../bosatsu/tree/source.ts";
 import { definitionIn, diagnose, type Renaming, rename } from "./answers.ts";
 import { rangeOf, uriOf } from "./places.ts";
 import { documentOf, type Project, programOf, textOf } from "./project.ts";
 import { distinct, programsUsing } from "./uses.ts";
 
-type Edit = Place & { readonly text: string };
+type Edit = SourceLocation & { readonly text: string };
 
 /** Returns the edits that rename a name in the whole project. Refuses if a use could be missed or damaged. */
 export function renameInProject(

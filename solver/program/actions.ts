@@ -1,4 +1,4 @@
-import type { Place } from "../bosatsu/tree/source.ts";
+import type { SourceLocation } from "../bosatsu/tree/source.ts";
 import type { External, Externals, Fn, Opaque, Value } from "../bosatsu/tree/value.ts";
 
 /** The Bosatsu package whose externals this module implements. */
@@ -16,7 +16,12 @@ export type Action = Opaque & { readonly opaque: "IO" } & (
     | { readonly tag: "pure"; readonly value: Value }
     | { readonly tag: "bind"; readonly first: Action; readonly next: Fn }
     | { readonly tag: "read"; readonly cell: Cell }
-    | { readonly tag: "write"; readonly cell: Cell; readonly value: Value; readonly place: Place }
+    | {
+        readonly tag: "write";
+        readonly cell: Cell;
+        readonly value: Value;
+        readonly place: SourceLocation;
+      }
     | { readonly tag: "transaction"; readonly program: Action }
     | { readonly tag: "await"; readonly cell: Cell; readonly ready: Fn }
   );
@@ -61,7 +66,7 @@ function action(made: Action): Action {
   return made;
 }
 
-function writeAt(place: Place): Value {
+function writeAt(place: SourceLocation): Value {
   return (cell, value) =>
     action({ opaque: "IO", tag: "write", cell: asCell(cell), value: given(value), place });
 }

@@ -1,5 +1,5 @@
 import type { CheckedPackage } from "../bosatsu/tree/checked.ts";
-import type { Place } from "../bosatsu/tree/source.ts";
+import type { SourceLocation } from "../bosatsu/tree/source.ts";
 import { type Type, unapply } from "../bosatsu/tree/type.ts";
 
 /** A value that a package exports. */
@@ -10,7 +10,7 @@ export type Exported = {
   readonly global: string;
   readonly type: Type;
   /** Where it is defined. */
-  readonly place: Place;
+  readonly place: SourceLocation;
 };
 
 /** Returns all exported values, by package and in the order of the export lines. */
@@ -27,7 +27,7 @@ export function exportedValues(packages: readonly CheckedPackage[]): readonly Ex
 }
 
 /** Returns where a top-level value is defined. */
-export function placeOf(checked: CheckedPackage, global: string): Place {
+export function placeOf(checked: CheckedPackage, global: string): SourceLocation {
   const { path, headerRegion, values } = checked.resolved;
   const definition = values.find(({ name }) => name === global);
   return { path, region: definition?.region ?? headerRegion };

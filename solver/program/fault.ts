@@ -1,10 +1,10 @@
-import type { Place } from "../bosatsu/tree/source.ts";
+import type { SourceLocation } from "../bosatsu/tree/source.ts";
 
 /** An error that prevents any verdict. It lies in the sources or in the question: a batch or a scenario. */
 export type Fault = {
   /** Where it lies; "sources" stands for the sources as a whole. */
   readonly at:
-    | { readonly tag: "source"; readonly place: Place }
+    | { readonly tag: "source"; readonly place: SourceLocation }
     | { readonly tag: "question"; readonly pointer: string }
     | { readonly tag: "question text"; readonly line: number; readonly column: number }
     | { readonly tag: "sources" };
@@ -23,7 +23,7 @@ export class FaultError extends Error {
   }
 }
 
-export function sourceFault(place: Place, message: string, hint?: string): FaultError {
+export function sourceFault(place: SourceLocation, message: string, hint?: string): FaultError {
   return new FaultError({ at: { tag: "source", place }, message, hint });
 }
 

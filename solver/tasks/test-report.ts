@@ -3,7 +3,7 @@ import type { TestedPackage } from "../bosatsu/evaluate/package-tests.ts";
 import { failuresIn, passedIn, type TestLine } from "../bosatsu/evaluate/test-lines.ts";
 import type { AssertionPlace } from "../bosatsu/evaluate/test-places.ts";
 import { counted } from "../bosatsu/report/suggest.ts";
-import { type Place, positionAt } from "../bosatsu/tree/source.ts";
+import { positionAt, type SourceLocation } from "../bosatsu/tree/source.ts";
 
 export type Counted = {
   readonly package: string;
@@ -61,7 +61,7 @@ function placeText(
   { made, isWhole, listed }: AssertionPlace,
   texts: ReadonlyMap<string, string>,
 ): string {
-  const lineOf = ({ path, region }: Place) =>
+  const lineOf = ({ path, region }: SourceLocation) =>
     `${path}:${positionAt(texts.get(path) ?? "", region.start).line}`;
   const own = lineOf(made);
   if (isWhole || listed === undefined || lineOf(listed) === own) return own;

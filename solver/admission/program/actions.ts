@@ -1,4 +1,4 @@
-import type { Place } from "../../bosatsu/tree/source.ts";
+import type { SourceLocation } from "../../bosatsu/tree/source.ts";
 import { type Fn, unit, type Value } from "../../bosatsu/tree/value.ts";
 import { asAction, type Cell } from "../../program/actions.ts";
 
@@ -8,7 +8,7 @@ export type World = {
   readonly others: ReadonlyMap<Cell, Value>;
 };
 
-type Write = { readonly cell: Cell; readonly place: Place };
+type Write = { readonly cell: Cell; readonly place: SourceLocation };
 
 export type Ran = { readonly world: World; readonly writes: readonly Write[] };
 

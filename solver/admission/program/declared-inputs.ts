@@ -2,7 +2,7 @@ import { sameType } from "../../bosatsu/check/types/same-type.ts";
 import type { CheckedPackage } from "../../bosatsu/tree/checked.ts";
 import type { Expr } from "../../bosatsu/tree/core.ts";
 import { expressionsIn } from "../../bosatsu/tree/expr-children.ts";
-import type { Place } from "../../bosatsu/tree/source.ts";
+import type { SourceLocation } from "../../bosatsu/tree/source.ts";
 import { predef, type Type } from "../../bosatsu/tree/type.ts";
 import { argumentsOf } from "../../program/exported.ts";
 import { sourceFault } from "../../program/fault.ts";
@@ -104,6 +104,6 @@ function literalText(expr: Expr): string | undefined {
   return expr.literal.value;
 }
 
-function placeIn(checked: CheckedPackage, expr: Expr): Place {
+function placeIn(checked: CheckedPackage, expr: Expr): SourceLocation {
   return { path: checked.resolved.path, region: expr.region };
 }

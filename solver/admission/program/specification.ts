@@ -1,6 +1,6 @@
 import type { Evaluation } from "../../bosatsu/evaluate/evaluate.ts";
 import type { CheckedPackage } from "../../bosatsu/tree/checked.ts";
-import type { Place } from "../../bosatsu/tree/source.ts";
+import type { SourceLocation } from "../../bosatsu/tree/source.ts";
 import type { Type } from "../../bosatsu/tree/type.ts";
 import type { Data, Fn, Value } from "../../bosatsu/tree/value.ts";
 import {
@@ -28,7 +28,7 @@ export type Specification = {
   readonly properties: readonly DeclaredProperty[];
   /** Returns the initial balance of a key that the state lacks, as an Option[Int]. */
   readonly newKey: Fn | undefined;
-  readonly place: Place;
+  readonly place: SourceLocation;
 };
 
 /** What is declared of one operation. */
@@ -130,7 +130,10 @@ function nameOf({ package: checked, name }: Exported): string {
 
 // The fields below follow the declarations in library/yichus-spec.bosatsu.
 
-function readSpec(value: Value, place: Place): Omit<Specification, "state" | "newKey" | "place"> {
+function readSpec(
+  value: Value,
+  place: SourceLocation,
+): Omit<Specification, "state" | "newKey" | "place"> {
   const spec = dataIn(value);
   const operations = new Map<string, DeclaredOperation>();
   for (const item of listIn(spec, 4)) {
@@ -159,7 +162,7 @@ function readSpec(value: Value, place: Place): Omit<Specification, "state" | "ne
 }
 
 /** Rejects duplicate names, because refusals identify bounds and properties by name. */
-function refuseRepeats(named: readonly { readonly name: string }[], place: Place): void {
+function refuseRepeats(named: readonly { readonly name: string }[], place: SourceLocation): void {
   const seen = new Set<string>();
   for (const { name } of named) {
     if (seen.has(name)) {

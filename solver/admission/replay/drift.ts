@@ -1,4 +1,4 @@
-import type { Place } from "../../bosatsu/tree/source.ts";
+import type { SourceLocation } from "../../bosatsu/tree/source.ts";
 import type { NamedOrder } from "./orders.ts";
 import type { Difference } from "./step.ts";
 
@@ -9,5 +9,5 @@ export type Drift = Difference & {
   readonly after: readonly number[];
   /** The operation that drifted; `undefined` at the start. */
   readonly operation: number | undefined;
-  readonly place: Place;
+  readonly place: SourceLocation;
 };

@@ -1,5 +1,5 @@
 import { add, type Int } from "../../bosatsu/evaluate/int.ts";
-import type { Place } from "../../bosatsu/tree/source.ts";
+import type { SourceLocation } from "../../bosatsu/tree/source.ts";
 import type { Value } from "../../bosatsu/tree/value.ts";
 import type { Effect, Question } from "../decide/question.ts";
 import { type Ran, runAction, type World } from "../program/actions.ts";
@@ -126,7 +126,11 @@ function isAsDeclared(
 }
 
 /** Returns where to look for the cause: the step's last write, or the handler when it wrote nothing. */
-export function placeToBlame({ program, requests }: Replaying, at: number, ran: Ran): Place {
+export function placeToBlame(
+  { program, requests }: Replaying,
+  at: number,
+  ran: Ran,
+): SourceLocation {
   const last = ran.writes.findLast(({ cell }) => cell === program.cell.cell) ?? ran.writes.at(-1);
   if (last !== undefined) return last.place;
   const handler = program.handlers.get(requests[at]?.handler ?? "");

@@ -1,5 +1,5 @@
 import type { ConstructorRef, Expr } from "../tree/core.ts";
-import type { Place } from "../tree/source.ts";
+import type { SourceLocation } from "../tree/source.ts";
 import type { Fn } from "../tree/value.ts";
 
 /**
@@ -11,8 +11,8 @@ export type Notes = {
   readonly constructed: (
     ref: ConstructorRef,
     args: readonly Expr[],
-    place: Place,
+    place: SourceLocation,
   ) => Fn | undefined;
   /** Called for each item of a list literal. */
-  readonly listed: (item: Expr, place: Place) => Fn | undefined;
+  readonly listed: (item: Expr, place: SourceLocation) => Fn | undefined;
 };

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { run } from "../run.testing.ts";
-import type { Place } from "../tree/source.ts";
+import type { SourceLocation } from "../tree/source.ts";
 import type { External, Externals, Value } from "../tree/value.ts";
 import { asFn } from "./code.ts";
 import { itemsOf } from "./data.ts";
@@ -24,8 +24,8 @@ v = [here(1), [here(n) for n in [2, 3]] matches [_, *_], spot, again(4), again(5
       "[here(n) for n in [2, 3]] matches [_, *_]",
       "*[here(n) for n in [2, 3]]",
     );
-    const places: Place[] = [];
-    const note = (external: (place: Place) => Value): External => ({
+    const places: SourceLocation[] = [];
+    const note = (external: (place: SourceLocation) => Value): External => ({
       tag: "located",
       at: (place) => {
         places.push(place);

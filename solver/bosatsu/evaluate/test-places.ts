@@ -1,5 +1,5 @@
 import { withoutTypes } from "../tree/expr-children.ts";
-import type { Place } from "../tree/source.ts";
+import type { SourceLocation } from "../tree/source.ts";
 import { predef } from "../tree/type.ts";
 import type { Data, Value } from "../tree/value.ts";
 import { isData } from "./data.ts";
@@ -7,11 +7,11 @@ import type { Notes } from "./notes.ts";
 
 /** Where an assertion is written. */
 export type AssertionPlace = {
-  readonly made: Place;
+  readonly made: SourceLocation;
   /** Whether its message is a literal, so that `made` alone identifies it. */
   readonly isWhole: boolean;
   /** The list item that produced it, often a call of a helper function. */
-  listed: Place | undefined;
+  listed: SourceLocation | undefined;
 };
 
 export type TestPlaces = {

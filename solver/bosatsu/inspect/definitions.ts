@@ -2,7 +2,7 @@ import type { TypedFile } from "../compile.ts";
 import type { CheckedPackage, KindedType } from "../tree/checked.ts";
 import type { ConstructorDeclaration, ConstructorRef, GlobalRef, TopLevel } from "../tree/core.ts";
 import { variantsOf } from "../tree/core.ts";
-import type { Place, Region } from "../tree/source.ts";
+import type { Region, SourceLocation } from "../tree/source.ts";
 import { predef } from "../tree/type.ts";
 import type { Alias } from "./fold-aliases.ts";
 import { aliasOf } from "./fold-aliases.ts";
@@ -64,7 +64,7 @@ export function placeIn(
   focus: Focus,
   packageName: string,
   { region, name }: { readonly region: Region; readonly name: string },
-): Place | undefined {
+): SourceLocation | undefined {
   const path = focus.packages.get(packageName)?.resolved.path;
   const text = path === undefined ? undefined : focus.texts.get(path);
   if (path === undefined || text === undefined) return undefined;

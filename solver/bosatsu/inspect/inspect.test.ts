@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { type Compilation, compile } from "../compile.ts";
-import { type Place, positionAt } from "../tree/source.ts";
+import { positionAt, type SourceLocation } from "../tree/source.ts";
 import { inspect } from "./inspect.ts";
 
 const cursor = "‸";
@@ -26,7 +26,7 @@ function at(marked: string, ...others: readonly string[]): string | undefined {
 }
 
 /** The library's lines change. */
-function placeText({ texts }: Compilation, { path, region }: Place): string {
+function placeText({ texts }: Compilation, { path, region }: SourceLocation): string {
   if (path.startsWith("library/")) return path;
   return `${path}:${positionAt(texts.get(path) ?? "", region.start).line}`;
 }

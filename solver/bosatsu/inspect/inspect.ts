@@ -1,6 +1,6 @@
 import type { Compilation } from "../compile.ts";
 import { typeText } from "../report/type-text.ts";
-import type { Place, Region } from "../tree/source.ts";
+import type { Region, SourceLocation } from "../tree/source.ts";
 import type { Type } from "../tree/type.ts";
 import { coreOccurrences } from "./core-occurrences.ts";
 import type { Focus } from "./definitions.ts";
@@ -24,7 +24,7 @@ export type Inspection = {
   /** `type` without aliases, where it has any; else null. */
   readonly expanded: string | null;
   /** Where the name is defined: in this file, in another one or in the library; null when nowhere. */
-  readonly definition: Place | null;
+  readonly definition: SourceLocation | null;
 };
 
 /**

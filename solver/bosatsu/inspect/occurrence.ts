@@ -1,6 +1,6 @@
 import { signatureOf } from "../check/types/constructors.ts";
 import type { FieldDeclaration, Local } from "../tree/core.ts";
-import type { Place, Region } from "../tree/source.ts";
+import type { Region, SourceLocation } from "../tree/source.ts";
 import type { Type } from "../tree/type.ts";
 import type { DeclaredConstructor, Focus } from "./definitions.ts";
 import { placeIn, topLevelAt, writtenName } from "./definitions.ts";
@@ -26,7 +26,7 @@ export type Occurrence = {
   /** As used here, where that is known. */
   readonly here: Type | undefined;
   /** Lazy, so that a library package is loaded only when needed. */
-  readonly definition: () => Place | undefined;
+  readonly definition: () => SourceLocation | undefined;
 };
 
 /** Where a name stands, and its type there. */
@@ -52,7 +52,7 @@ export function globalUse(focus: Focus, ref: Global, { region, here }: Use): Occ
 
 export function localUse(focus: Focus, local: Local, { region, here }: Use): Occurrence {
   const { checked } = focus.file;
-  const definition: Place = { path: checked.resolved.path, region: local.region };
+  const definition: SourceLocation = { path: checked.resolved.path, region: local.region };
   return {
     kind: "local",
     name: local.name,

@@ -1,5 +1,5 @@
 import type { Compilation } from "../compile.ts";
-import type { Place, Region } from "../tree/source.ts";
+import type { Region, SourceLocation } from "../tree/source.ts";
 import { occurrencesIn } from "./inspect.ts";
 
 /** Returns where the name at an offset is defined, if anywhere. */
@@ -7,8 +7,8 @@ export function definitionAt(
   compilation: Compilation,
   path: string,
   offset: number,
-): Place | undefined {
-  let best: { readonly region: Region; readonly place: Place } | undefined;
+): SourceLocation | undefined {
+  let best: { readonly region: Region; readonly place: SourceLocation } | undefined;
   for (const { name, region, definition } of occurrencesIn(compilation, path)) {
     if (name === "" || offset < region.start || offset > region.end) continue;
     // Where two names meet, the one that begins here is meant.
@@ -25,9 +25,9 @@ export function definitionAt(
  */
 export function usesOf(
   compilation: Compilation,
-  place: Place,
-): readonly (Place & { text: string })[] {
-  const found = new Map<string, Place & { text: string }>();
+  place: SourceLocation,
+): readonly (SourceLocation & { text: string })[] {
+  const found = new Map<string, SourceLocation & { text: string }>();
   for (const path of compilation.typed.keys()) {
     const text = compilation.texts.get(path) ?? "";
     for (const { name, region, definition } of occurrencesIn(compilation, path)) {
@@ -39,11 +39,11 @@ export function usesOf(
   return [...found.values()].sort(byPlace);
 }
 
-function samePlace(one: Place | undefined, other: Place): boolean {
+function samePlace(one: SourceLocation | undefined, other: SourceLocation): boolean {
   return one?.path === other.path && one.region.start === other.region.start;
 }
 
-function byPlace(left: Place, right: Place): number {
+function byPlace(left: SourceLocation, right: SourceLocation): number {
   if (left.path !== right.path) return left.path < right.path ? -1 : 1;
   return left.region.start - right.region.start;
 }

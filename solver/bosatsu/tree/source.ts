@@ -14,7 +14,7 @@ export function plainSource({ path, text }: Source): Source {
 export type Region = { readonly start: number; readonly end: number };
 
 /** A place that a message can point at: a region of a file. */
-export type Place = { readonly path: string; readonly region: Region };
+export type SourceLocation = { readonly path: string; readonly region: Region };
 
 /** One-based line and column, for people. */
 export type Position = { readonly line: number; readonly column: number };

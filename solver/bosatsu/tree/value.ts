@@ -1,4 +1,4 @@
-import type { Place } from "./source.ts";
+import type { SourceLocation } from "./source.ts";
 
 /**
  * What evaluation yields. Which shape a value has follows from its static type:
@@ -30,7 +30,7 @@ export type Opaque = { readonly opaque: string };
  */
 export type External =
   | { readonly tag: "plain"; readonly value: Value }
-  | { readonly tag: "located"; readonly at: (place: Place) => Value }
+  | { readonly tag: "located"; readonly at: (place: SourceLocation) => Value }
   | { readonly tag: "resumable"; readonly start: Resumable };
 
 export type Resumable = (...args: Value[]) => Resumption;

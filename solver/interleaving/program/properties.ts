@@ -1,6 +1,6 @@
 import type { Evaluation } from "../../bosatsu/evaluate/evaluate.ts";
 import type { CheckedPackage } from "../../bosatsu/tree/checked.ts";
-import type { Place } from "../../bosatsu/tree/source.ts";
+import type { SourceLocation } from "../../bosatsu/tree/source.ts";
 import { predef } from "../../bosatsu/tree/type.ts";
 import type { Value } from "../../bosatsu/tree/value.ts";
 import { argumentsOf, exportedValues } from "../../program/exported.ts";
@@ -18,7 +18,7 @@ export type Property = {
   readonly moment: "every step" | "end";
   /** A program that reads and answers with a Bool. */
   readonly holds: Value;
-  readonly place: Place;
+  readonly place: SourceLocation;
 };
 
 // In the order of the constructors in library/yichus-interleaving.bosatsu.
@@ -58,7 +58,7 @@ export function findProperties(
   );
 }
 
-function propertyIn(value: Value, place: Place): Property {
+function propertyIn(value: Value, place: SourceLocation): Property {
   const data = dataIn(value);
   const declared = constructors[data[0]];
   if (declared === undefined) throw new TypeError(`a property has no constructor ${data[0]}`);

@@ -1,5 +1,5 @@
 import type { Evaluation } from "../../bosatsu/evaluate/evaluate.ts";
-import type { Place } from "../../bosatsu/tree/source.ts";
+import type { SourceLocation } from "../../bosatsu/tree/source.ts";
 import { type Fn, unit, type Value } from "../../bosatsu/tree/value.ts";
 import { blocked } from "../../orders/interleavings.ts";
 import {
@@ -24,7 +24,7 @@ import { sameValues } from "./same-value.ts";
  */
 export type Unfolding = {
   /** Returns the position before a program's first step. Faults in the program are reported at `place`. */
-  readonly start: (program: Value, place: Place) => number;
+  readonly start: (program: Value, place: SourceLocation) => number;
   /**
    * Takes the atomic step at a position: changes `cells`, reports each access to `touch`, and returns the next
    * position, or `blocked` when the program has to wait.
@@ -97,7 +97,7 @@ type Rest = { readonly next: Fn; readonly below: Rest } | undefined;
 type Stop = {
   readonly action: Action;
   readonly rest: Rest;
-  readonly place: Place;
+  readonly place: SourceLocation;
   /** The first position with an equal action. They share their runs, whatever their continuations. */
   readonly actsAs: number;
 };
@@ -132,7 +132,12 @@ function positionAfter(all: Unfolded, position: number, result: number): number 
 }
 
 /** Runs a program's pure code, and returns the position before its next atomic action. */
-function positionBefore(all: Unfolded, program: Action, below: Rest, place: Place): number {
+function positionBefore(
+  all: Unfolded,
+  program: Action,
+  below: Rest,
+  place: SourceLocation,
+): number {
   let action = program;
   let rest = below;
   while (action.tag === "bind" || action.tag === "pure") {
@@ -152,7 +157,7 @@ function positionBefore(all: Unfolded, program: Action, below: Rest, place: Plac
  * Finds or adds a position by its action and continuation, so a value that was read and is no longer needed
  * does not count. Equivalent programs may get different positions, which costs states but is sound.
  */
-function positionOf(all: Unfolded, action: Action, rest: Rest, place: Place): number {
+function positionOf(all: Unfolded, action: Action, rest: Rest, place: SourceLocation): number {
   const fresh = all.stops.length;
   const actionKey = partsOf(all, action)?.join(", ") ?? `unshared ${fresh}`;
   const actsAs = all.actions.get(actionKey) ?? fresh;
@@ -188,7 +193,7 @@ function partsOf(all: Unfolded, action: Action): string[] | undefined {
 type Surroundings = {
   readonly state: Int32Array;
   readonly touch: Touch;
-  readonly place: Place;
+  readonly place: SourceLocation;
   /** The name of the property that is evaluated, which may only read. */
   readonly property: string | undefined;
 };
@@ -238,7 +243,7 @@ function resultOf(
   return action.tag === "await" && all.call(action.ready, held) !== true ? undefined : held;
 }
 
-function numberOf({ numbers }: Unfolded, cell: SharedCell["cell"], place: Place): number {
+function numberOf({ numbers }: Unfolded, cell: SharedCell["cell"], place: SourceLocation): number {
   const number = numbers.get(cell);
   if (number !== undefined) return number;
   throw sourceFault(
