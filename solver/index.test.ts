@@ -16,11 +16,11 @@ const transfer = (id: string, amount: number | bigint | string) => ({
 });
 
 // tests/packages/packages.test.ts checks its types, against those that the package ships.
-test("the example of PACKAGE.md prints what is said below it", () => {
+test("the example in docs/admit/library.md prints the documented output", () => {
   mkdirSync("build", { recursive: true });
   const folder = mkdtempSync("build/yichus-door-");
   try {
-    const readme = readFileSync("solver/PACKAGE.md", "utf8");
+    const readme = readFileSync("docs/admit/library.md", "utf8");
     const example = join(folder, "example.ts");
     writeFileSync(example, /```ts\n([\s\S]*?)```/.exec(readme)?.[1] ?? "");
     const { stdout, stderr } = spawnSync(process.execPath, [resolve(example)], {
@@ -83,7 +83,7 @@ test("a batch as data: what is written, why the rest waits, and what it would ad
   expect(result).toMatchObject({ isClean: true, admitted: ["all"], problems: [] });
   expect(result.decisions.map(({ id, verdict, reasons }) => [id, verdict, reasons[0]])).toEqual([
     ["all", "admitted", undefined],
-    ["more", "deferred", expect.stringContaining("more is turned away by")],
+    ["more", "deferred", expect.stringContaining("more is deferred by")],
     ["none", "refused", expect.stringContaining("an amount above 0")],
   ]);
   expect(JSON.parse(result.waiting ?? "").operations).toMatchObject([{ id: "more", age: 1 }]);
