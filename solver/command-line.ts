@@ -9,7 +9,7 @@ export const countMax = 999_999_999;
 
 export const paths = {
   takes: "path",
-  about: "Bosatsu files, and folders that hold some at any depth",
+  about: "Bosatsu files, or directories to search recursively",
   isMany: true,
   reads: true,
   ending: ".bosatsu",
@@ -17,12 +17,12 @@ export const paths = {
 
 const value = { about: "PACKAGE::name, or PACKAGE for its last value" } as const satisfies Operand;
 
-const warn = { warn: { about: "report lints without failing on them" } } as const satisfies Flags;
+const warn = { warn: { about: "report lint warnings without failing" } } as const satisfies Flags;
 
 export const format = {
   format: {
     takes: "format",
-    about: "what to print",
+    about: "output format",
     choices: ["text", "json"],
     otherwise: "text",
   },
@@ -33,7 +33,7 @@ export const batch = {
 } as const satisfies Flags;
 
 export const result = {
-  result: { takes: "file", about: "where to write the result, as JSON", writes: true },
+  result: { takes: "file", about: "write the result to this file, as JSON", writes: true },
 } as const satisfies Flags;
 
 export const admitFlags = {
@@ -41,25 +41,25 @@ export const admitFlags = {
   ...result,
   carry: {
     takes: "file",
-    about: "what earlier batches have left out; made when it does not exist",
+    about: "queue of operations left over from earlier batches; created if missing",
     reads: true,
     writes: true,
   },
   mode: {
     takes: "mode",
-    about: "in arrival order, or as many as can be found",
+    about: "admit in arrival order, or admit as many as possible",
     choices: ["greedy", "maximum"],
     otherwise: "greedy",
   },
   replay: {
     takes: "orders",
-    about: "the order of the write, or also adversarial orders",
+    about: "replay only the write order, or adversarial orders too",
     choices: ["witness", "all"],
     otherwise: "all",
   },
   searchBound: {
     takes: "n",
-    about: "search components of at most this many operations, a table of 2^n states each",
+    about: "largest group of operations to search together (2^n states)",
     whole: [0, searchBoundMax],
     otherwise: searchBoundDefault,
   },
@@ -72,20 +72,20 @@ const admit = command({
   name: "admit",
   about: "decide which operations of a batch are safe to apply as one write",
   notes: `
-The sources are a specification (Yichus/Spec), the handlers that it speaks of (Yichus/IO) and all that
-they import. The batch is a JSON array of {"id", "operation", "input"} in the order of arrival.
+The sources are a specification (Yichus/Spec), its handlers (Yichus/IO) and their imports. The batch is a
+JSON array of {"id", "operation", "input"} in arrival order.
 
-With --carry, the operations that the file holds stand before those of the batch, and the file is
-written anew with all that is left out now. They are decided from the state that the specification starts
-with: it has to be the one that the last write has left.
+With --carry, queued operations are decided before the batch, and the queue file is rewritten with the
+operations that are still waiting. They are decided against the specification's initial state, which must
+be the state after the previous write.
 
 Example:
   yichus admit ledger.bosatsu ledger.spec.bosatsu ledger_handlers.bosatsu \\
     --batch batch-sample.json --result admission.json
 
-Exit status: 0 every operation is decided and the replay is clean; 1 something is inconclusive or the
-handlers drift from the specification; 2 nothing could be run, and no result is written; 3 the solver
-contradicts its own replay.`,
+Exit codes: 0 every operation was decided and the replay found no drift; 1 an operation is inconclusive or
+the handlers drift from the specification; 2 could not run, and no result was written; 3 internal error
+(the solver contradicts its own replay).`,
   operands: { paths },
   flags: admitFlags,
   run: async (given, world) => (await import("./tasks/admit.ts")).admitBatch(given, world),
@@ -93,12 +93,13 @@ contradicts its own replay.`,
 
 const check = command({
   name: "check",
-  about: "say what is wrong with Bosatsu packages, without running them",
+  about: "report errors in Bosatsu packages without running them",
   notes: `
-Problems go to standard error, or with --format json to standard output.
-Exit status: 0 the packages compile; 2 they do not, or the files cannot be read.
-A lint counts as an error unless --warn is given. The library packages are always there; a given package
-takes the place of the one of its name.`,
+Diagnostics go to standard error, or to standard output with --format json. Lint warnings count as errors
+unless you pass --warn. The library packages are always available; a source package with the same name
+replaces the library's.
+
+Exit codes: 0 the packages compile; 2 compilation failed, or a file could not be read.`,
   operands: { paths },
   flags: { ...warn, ...format },
   run: async (given, world) => (await import("./tasks/check.ts")).check(given, world),
@@ -106,10 +107,10 @@ takes the place of the one of its name.`,
 
 const evaluate = command({
   name: "eval",
-  about: "print a value of a Bosatsu package, or of an expression",
+  about: "print the value of a Bosatsu definition or expression",
   notes: `
-The value goes to standard output; what it traces, and problems, go to standard error. An expression knows
-all names of the last file, and the library: what only one package exports is imported.
+The value goes to standard output; traces and diagnostics go to standard error. An expression can use every
+name in the last file. A library name is imported automatically if exactly one package exports it.
 
 Examples:
   yichus eval 'add(1, 2)'
@@ -117,17 +118,17 @@ Examples:
   yichus eval Shop/Ledger::total shop/
   yichus eval Shop/Ledger ledger.bosatsu --format json
 
-Exit status: 0 the value is printed; 2 the packages do not compile, or there is no such value.`,
+Exit codes: 0 the value was printed; 2 compilation failed, or the value does not exist.`,
   operands: {
     value: { about: "PACKAGE::name, PACKAGE for its last value, or an expression" },
     paths: { ...paths, isOptional: true },
   },
   flags: {
     ...warn,
-    numbers: { about: "with --format json, write an Int as a number and not as text" },
+    numbers: { about: "with --format json, write an Int as a number instead of a string" },
     steps: {
       takes: "n",
-      about: "stop after this many steps (calls, and turns of loops)",
+      about: "stop after this many steps (calls and loop iterations)",
       whole: [1, countMax],
     },
     format: { ...format.format, about: "print a Bosatsu literal, or JSON" },
@@ -139,28 +140,28 @@ const interleave = command({
   name: "interleave",
   about: "check properties under every interleaving of concurrent operations",
   notes: `
-The sources are handlers (Yichus/IO), properties (Yichus/Interleaving) and all that they import. The
-scenario is a JSON object: "schema" is "yichus.scenario/1", "operations" an array of {"id",
-"operation", "input"} that run at the same time, "initial" what cells start with, by name.
+The sources are handlers (Yichus/IO), properties (Yichus/Interleaving) and their imports. The scenario is
+a JSON object: "schema" is "yichus.scenario/1", "operations" is an array of {"id", "operation", "input"}
+that run concurrently, and "initial" maps cell names to initial values.
 
-A schedule to replay is a JSON array of ids, one for each step, or an earlier result.
+--replay takes a JSON array of operation ids, one per step, or an earlier result.
 
-Example:
+Examples:
   yichus interleave transfers.bosatsu --scenario two-transfers.json --result interleaving.json
   yichus interleave transfers.bosatsu --scenario two-transfers.json --replay interleaving.json
 
-Exit status: 0 every property holds; 1 a property is violated or inconclusive; 2 nothing could be run,
-and no result is written.`,
+Exit codes: 0 every property holds; 1 a property is violated or inconclusive; 2 could not run, and no
+result was written.`,
   operands: { paths },
   flags: {
     scenario: {
       takes: "file",
-      about: "what runs at the same time, as JSON",
+      about: "the concurrent operations, as JSON",
       isRequired: true,
       reads: true,
     },
     ...result,
-    replay: { takes: "file", about: "follow one schedule in place of all", reads: true },
+    replay: { takes: "file", about: "replay one schedule instead of exploring all", reads: true },
     bound: {
       takes: "n",
       about: "explore at most this many steps",
@@ -177,70 +178,70 @@ const test = command({
   name: "test",
   about: "run the tests of Bosatsu packages",
   notes: `
-Of each package the last value of type ProgTest is run, or else the last one of type Test; what it
-does not hold is not run. Packages without either are only counted. What tests trace and print goes to
-standard error; there is nothing to read for them, and no files, processes or clock.
+Runs the last value of type ProgTest in each package or, if there is none, the last value of type Test.
+Tests that this value does not include are not run. Packages with neither are only counted. Test traces
+and output go to standard error. Tests get no standard input, files, processes or clock.
 
-Exit status: 0 all assertions hold; 1 one does not; 2 the packages do not compile, tests cannot be run
-to their end, or there are none. With 2 no result is written.`,
+Exit codes: 0 all assertions passed; 1 an assertion failed; 2 compilation failed, a test could not finish,
+or there are no tests. No result is written on exit code 2.`,
   operands: { paths },
   flags: {
     ...warn,
     ...format,
-    result: { ...result.result, about: "write the suites with their counts here, as JSON" },
-    filter: { takes: "text", about: "run only the packages whose name has this in it" },
+    result: { ...result.result, about: "write the suites and their counts to this file, as JSON" },
+    filter: { takes: "text", about: "run only packages whose name contains this text" },
   },
   run: async (given, world) => (await import("./tasks/test.ts")).runTests(given, world),
 });
 
 const fmt = command({
   name: "fmt",
-  about: "write Bosatsu sources in one style",
+  about: "format Bosatsu source files",
   notes: `
-Two spaces a level, one space where one belongs, no two blank lines in a row. Line breaks and comments stay
-where they are, and so does the meaning. The names of the files that change are printed.
+Indents by two spaces, normalizes spacing and collapses consecutive blank lines. Line breaks, comments and
+meaning are preserved. Prints the name of each file that changes.
 
-Exit status: 0 written, or with --check all are in style; 1 with --check one is not; 2 a file cannot be
-parsed or read, and none is written.`,
+Exit codes: 0 the files are formatted; 1 with --check, a file needs formatting; 2 a file could not be read
+or parsed, and no file was written.`,
   operands: { paths },
-  flags: { check: { about: "write nothing, and say which files are not in style" } },
+  flags: { check: { about: "list the files that need formatting, without changing them" } },
   run: async (given, world) => (await import("./tasks/fmt.ts")).formatSources(given, world),
 });
 
 const doc = command({
   name: "doc",
-  about: "describe what Bosatsu packages export, from their comments, as Markdown",
+  about: "generate Markdown reference documentation from Bosatsu comments",
   notes: `
 Examples:
   yichus doc Yichus/Spec Yichus/IO
   yichus doc shop/ --result shop.md
 
-Exit status: 0 written; 2 there is no such package, or it does not compile.`,
+Exit codes: 0 success; 2 the package does not exist or does not compile.`,
   operands: {
-    what: { ...paths, about: "packages of the library, files and folders", takes: "what" },
+    what: { ...paths, about: "library packages, files or directories", takes: "what" },
   },
   flags: {
-    result: { ...result.result, about: "where to write it; standard output unless given" },
-    format: { ...format.format, about: "Markdown, or JSON" },
+    result: { ...result.result, about: "output file (default: standard output)" },
+    format: { ...format.format, about: "print Markdown or JSON" },
   },
   run: async (given, world) => (await import("./tasks/doc.ts")).documentPackages(given, world),
 });
 
 const run = command({
   name: "run",
-  about: "run a program of a Bosatsu package",
+  about: "run a Bosatsu program",
   notes: `
-The value is a Main of Bosatsu/Prog. It can read standard input and write standard output and standard
-error; there are no files, no processes and no clock, and no variables of an environment.
+The value must have type Main from Bosatsu/Prog. The program can read standard input and write to standard
+output and standard error. It has no access to files, processes, the clock or environment variables.
 
 Examples:
   yichus run Shop/Report shop/
   yichus run Shop/Report shop/ --args 2026 may
 
-Exit status: what the program ends with, from 0 to 255; 2 also when it does not compile or cannot be run.`,
+Exit codes: the program's own, from 0 to 255; also 2 if it does not compile or cannot run.`,
   operands: { value, paths },
   flags: {
-    args: { takes: "word", about: "words that the program is given", many: "in a row" },
+    args: { takes: "arg", about: "arguments to pass to the program", many: "in a row" },
     ...warn,
   },
   run: async (given, world) => (await import("./tasks/run.ts")).runProgram(given, world),
@@ -248,13 +249,14 @@ Exit status: what the program ends with, from 0 to 255; 2 also when it does not 
 
 const verifyCertificate = command({
   name: "verify-certificate",
-  about: "add the result of an admission up again, without the solver",
+  about: "verify an admission result independently of the solver",
   notes: `
-Adds the result of an admission up again: sums, intervals, refusals, orders, counts. It knows neither
-solver nor language, and lists what only a rerun can settle.
+Recomputes the sums, intervals, deferral reasons, orders and counts in an admission result. The checker
+uses neither the solver nor the Bosatsu evaluator, and lists the claims that only a rerun can verify.
 
-Exit status: 0 every claim holds; 1 one does not, and is named; 2 the file is not an admission result.`,
-  operands: { file: { about: "a result, as `yichus admit --result` writes it", reads: true } },
+Exit codes: 0 every claim holds; 1 a claim is false, and its location is printed; 2 the file is not an
+admission result.`,
+  operands: { file: { about: "a result file from `yichus admit --result`", reads: true } },
   run: async (given, world) =>
     (await import("./tasks/verify-certificate.ts")).verifyCertificate(given, world),
 });
@@ -264,8 +266,8 @@ export const yichus: Program = {
   name: "yichus",
   version: self.version,
   about:
-    "Decides and explains which operations of a batch can be applied as one write, for programs in Bosatsu.",
+    "Decides which operations of a batch are safe to apply as one write, finds races, and runs Bosatsu programs.",
   notes: `
-Exit status: 0 decided and clean, 1 something was found, 2 could not run, 3 an internal error.`,
+Exit codes: 0 success; 1 a check failed or was inconclusive; 2 could not run; 3 internal error.`,
   commands: [admit, check, evaluate, interleave, test, run, fmt, doc, verifyCertificate],
 };

@@ -299,7 +299,7 @@ export async function verifyCertificate(document: string): Promise<Certificate> 
   const { certifiedIn } = await import("./certificate/read.ts");
   const certified = certifiedIn(document);
   if (typeof certified === "string") {
-    return { ok: false, pointer: "", found: certified, expected: "an admission's result" };
+    return { ok: false, pointer: "", found: certified, expected: "an admission result" };
   }
   if (certified.ok) return certified;
   const { pointer, found, expected } = certified.claim;

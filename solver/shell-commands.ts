@@ -22,7 +22,7 @@ const widthDefault = 100;
 
 const state = {
   takes: "file",
-  about: "the balances to start from, as CSV or JSON",
+  about: "the initial balances, as CSV or JSON",
   reads: true,
 } as const;
 
@@ -33,43 +33,43 @@ const admit = command({
   name: "admit",
   about: "decide which operations of a batch are safe to apply as one write",
   notes: `
-The sources are a specification (Yichus/Spec), the handlers that it speaks of (Yichus/IO) and all that
-they import. The batch is a JSON array of {"id", "operation", "input"} in the order of arrival, the same one
-a line, or a table with a column for each field of the input.
+The sources are a specification (Yichus/Spec), its handlers (Yichus/IO) and their imports. The batch lists
+operations in arrival order: a JSON array of {"id", "operation", "input"}, the same objects as JSON Lines,
+or CSV with one column per input field.
 
---state gives the balances to start from, as CSV or JSON: a key and its balance in each row. Without it
-they are those that the specification starts with. --next-state writes them as they are after the write,
-for the next batch. A key that the state lacks is unknown, unless the package of the specification
-exports what it starts with: \`newcomers = Default(_ -> Some(0))\`.
+--state reads the initial balances from CSV or JSON, one key and its balance per row. The default is the
+specification's initial state. --next-state saves the balances after the write, for the next batch. A key
+that is missing from the state is unknown, unless the specification's package exports a default:
+\`newcomers = Default(_ -> Some(0))\`.
 
-Where operations only take from balances and add to them, a JSON file in the place of the sources is enough,
-and no handler is replayed:
+If operations only debit and credit balances, a JSON rules file can replace the sources. No handlers are
+replayed in that case:
   {"operations": {"reserve": {"takes": ["show"], "amount": "seats"},
                   "release": {"adds": ["show"], "amount": "seats"}},
    "limits": {"not oversold": {"atLeast": 0}, "the hall": {"atMost": 150, "key": "late"}}, "newKeys": 0}
 
-With --carry, the operations that the file holds stand before those of the batch, and the file is
-written anew with all that is left out now. It remembers the state of the last write: balances from
-before it are refused, since they would be spent twice.
+With --carry, queued operations are decided before the batch, and the queue file is rewritten with the
+operations that are still waiting. The queue records a digest of the state, and rejects balances from
+before the previous write because they would be spent twice.
 
 Examples:
   yichus admit ledger.bosatsu ledger.spec.bosatsu ledger_handlers.bosatsu \\
     --batch batch-sample.json --result admission.json
   yichus admit shop/ --batch monday.json --state balances.csv --next-state balances-after.csv
 
-Exit status: 0 every operation is decided and the replay is clean; 1 something is inconclusive or the
-handlers drift from the specification; 2 nothing could be run, and no result is written; 3 the solver
-contradicts its own replay.`,
+Exit codes: 0 every operation was decided and the replay found no drift; 1 an operation is inconclusive or
+the handlers drift from the specification; 2 could not run, and no result was written; 3 internal error
+(the solver contradicts its own replay).`,
   operands: { paths },
   flags: {
     ...admitFlags,
     state,
     nextState: {
       takes: "file",
-      about: "where to write the balances after the write",
+      about: "save the balances after the write to this file",
       writes: true,
     },
-    compact: { about: "write the result in a short form, about as long as the batch" },
+    compact: { about: "write a compact result, about the size of the batch" },
   },
   run: async (given, world) =>
     (await import("./tasks/admit.ts")).admitBatch({ ...given, tables }, world),
@@ -79,15 +79,15 @@ const explain = command({
   name: "explain",
   about: "explain the verdicts of operations in an earlier result",
   notes: `
-Takes a result in its whole form or in that of --compact, whose reasons are added up again.
+Accepts a full result or a --compact one. For a compact result, the reasons are recomputed.
 
 Example:
   yichus explain admission.json t4
 
-Exit status: 0 explained; 2 there is no such operation, or the file is not a result.`,
+Exit codes: 0 success; 2 the operation does not exist, or the file is not an admission result.`,
   operands: {
-    result: { about: "a result, as `yichus admit --result` writes it", reads: true },
-    ids: { takes: "id", about: "operations by their id", isMany: true },
+    result: { about: "a result file from `yichus admit --result`", reads: true },
+    ids: { takes: "id", about: "ids of the operations to explain", isMany: true },
   },
   run: async ({ result: file, ids }, world) =>
     (await import("./tasks/explain.ts")).explain({ result: file, ids }, world),
@@ -95,36 +95,36 @@ Exit status: 0 explained; 2 there is no such operation, or the file is not a res
 
 const init = command({
   name: "init",
-  about: "make a working folder from a template",
+  about: "create a project directory from a template",
   notes: `
-Each folder has a program, its test, a batch and the balances to start from, with three lines on what to
-change. A file that is there already is not touched.
+Each template has a program, a test, a batch, initial balances and a README that suggests three first edits.
+Existing files are never overwritten.
 
 Example:
   yichus init seats
   cd seats
   yichus admit . --batch batch.csv --state balances.csv --explain
 
-Exit status: 0 made; 2 it cannot be, and nothing is written.`,
+Exit codes: 0 created; 2 could not create the project, and nothing was written.`,
   operands: { template: { about: templateNames.join(", ") } },
   flags: {
-    folder: { takes: "folder", about: "where to make it; the template's name by default" },
+    folder: { takes: "dir", about: "directory to create (default: the template name)" },
   },
   run: async ({ template, folder }, world) => {
     const { init: make } = await import("./init/init.ts");
     const known = templateNames.find((name) => name === template);
     if (known !== undefined) return make({ template: known, folder }, world);
-    world.error(`There is no template "${template}": there are ${templateNames.join(", ")}.\n`);
+    world.error(`Unknown template "${template}". Choose one of: ${templateNames.join(", ")}.\n`);
     return 2;
   },
 });
 
 const watch = command({
   name: "watch",
-  about: "decide on a batch again whenever a file of it is saved",
+  about: "rerun admit whenever an input file changes",
   notes: `
-Takes what \`yichus admit\` takes to decide, says why operations are left out, and writes nothing. Ctrl-C
-ends it.`,
+Takes the same inputs as \`yichus admit\` and explains each operation that is not admitted. Writes no files.
+Press Ctrl-C to stop.`,
   operands: { paths },
   flags: {
     ...batch,
@@ -149,25 +149,25 @@ ends it.`,
 
 const exportBatch = command({
   name: "export",
-  about: "write a decided batch for another tool to check",
+  about: "export a decided batch for another tool to check",
   notes: `
-Writes a decided batch of at most 20 operations for another tool, with what that tool has to find:
-a TLA+ module (called Admission, as its file has to be), or accounts and transfers in the manner of
-TigerBeetle with the code of each.
+Exports a decided batch of at most 20 operations, together with the expected outcome. The output is either
+a TLA+ module (save it as Admission.tla), or TigerBeetle-style accounts and transfers with the result code
+of each transfer.
 
-Exit status: 0 written; 2 it cannot be put to that tool, or nothing could be run.`,
+Exit codes: 0 exported; 2 the batch cannot be expressed for that tool, or could not run.`,
   operands: { paths },
   flags: {
     ...batch,
     to: {
       takes: "tool",
-      about: "what to write it for",
+      about: "target tool",
       choices: ["tla", "tigerbeetle"],
       isRequired: true,
     },
     out: {
       takes: "file",
-      about: "where to write it; standard output unless given",
+      about: "output file (default: standard output)",
       writes: true,
     },
   },
@@ -176,25 +176,26 @@ Exit status: 0 written; 2 it cannot be put to that tool, or nothing could be run
 
 const hunt = command({
   name: "hunt",
-  about: "look for a batch on which the handlers depart from the specification",
+  about: "search for a batch on which the handlers drift from the specification",
   notes: `
-Tries batches through the handlers: first one operation at a time, with equal keys, 0, negative amounts,
-what a bound leaves and one more, and numbers past 2^31, 2^53 and 2^63; then at random, the same for the
-same seed. What drifts is made as small as it can be, and --batch writes it for \`yichus admit\`.
+Runs generated batches through the handlers. It starts with single operations on edge cases: equal keys,
+zero, negative amounts, the exact headroom and one more, and numbers above 2^31, 2^53 and 2^63. It then tries
+random batches, which are reproducible from --seed. A batch that drifts is minimized, and --batch saves it
+for \`yichus admit\`.
 
-Exit status: 0 nothing drifted, which proves nothing; 1 a drift was found; 2 nothing could be run.`,
+Exit codes: 0 no drift was found, which does not prove there is none; 1 drift was found; 2 could not run.`,
   operands: { paths },
   flags: {
-    runs: { takes: "n", about: "how many batches to try", whole: [0, countMax], otherwise: 2000 },
+    runs: { takes: "n", about: "number of batches to try", whole: [0, countMax], otherwise: 2000 },
     seed: {
       takes: "n",
-      about: "the seed of the random batches",
+      about: "seed for the random batches",
       whole: [0, countMax],
       otherwise: 1,
     },
     batch: {
       takes: "file",
-      about: "where to write the smallest batch that drifts",
+      about: "write the minimized batch to this file",
       writes: true,
     },
   },
@@ -203,9 +204,9 @@ Exit status: 0 nothing drifted, which proves nothing; 1 a drift was found; 2 not
 
 const race = command({
   name: "race",
-  about: "try every order of SQL transactions on a PostgreSQL of its own",
+  about: "run every interleaving of SQL transactions on a temporary PostgreSQL server",
   notes: `
-The file is SQL with parts that comments mark, so that psql reads it too:
+The file is plain SQL, which psql can also run. Marker comments divide it into sections:
 
   -- race: selling the last ticket
   -- setup
@@ -218,14 +219,14 @@ The file is SQL with parts that comments mark, so that psql reads it too:
   commit;
   -- transaction ben, retries 1
   …
-  -- rule: nothing is sold that is not there
+  -- rule: stock is never negative
   select stock >= 0 from products;
 
-/*stock*/1 is the value of the column stock that this transaction read before; the 1 is a sample. In a
-rule, /*ana.stock*/1 is what ana read. Without a rule, an order is broken when it ends as no
-one-after-the-other order does.
+/*stock*/1 is replaced by the value of the column stock that this transaction read earlier; the 1 is a
+placeholder. In a rule, /*ana.stock*/1 is the value that ana read. Without a rule, an interleaving fails if
+its outcome matches no serial order.
 
-It starts a temporary server and connects to no other. PostgreSQL 15 or newer must be installed; set
+yichus starts a temporary server and connects to no other. PostgreSQL 15 or newer must be installed; set
 POSTGRES_BINDIR to choose an installation.
 
 Examples:
@@ -233,10 +234,10 @@ Examples:
   yichus race last-ticket.sql --level all --result race.json
   yichus race last-ticket.sql --level all --expect race.json
 
-Exit status: 0 every order is good, or the counts are those of --expect; 1 an order breaks a rule, or
-something is not decided; 2 nothing could be run, and no result is written.`,
+Exit codes: 0 no interleaving breaks a rule, or the counts match --expect; 1 an interleaving breaks a rule,
+the counts differ from --expect, or the race is undecided; 2 could not run, and no result was written.`,
   operands: {
-    file: { about: "SQL with the setup, the transactions and the rules", reads: true },
+    file: { about: "SQL file with the setup, transactions and rules", reads: true },
   },
   flags: {
     level: {
@@ -248,12 +249,12 @@ something is not decided; 2 nothing could be run, and no result is written.`,
     ...result,
     expect: {
       takes: "file",
-      about: "an earlier result, whose counts have to come out again",
+      about: "an earlier result whose counts must match",
       reads: true,
     },
     runs: {
       takes: "n",
-      about: "run at most this many orders at each level",
+      about: "run at most this many interleavings per isolation level",
       whole: [1, countMax],
       otherwise: runsMaxDefault,
     },
@@ -273,7 +274,7 @@ something is not decided; 2 nothing could be run, and no result is written.`,
         },
         out,
         error,
-        progress: (at, runs) => progress(`${at}: ${runs} orders run`),
+        progress: (at, runs) => progress(`${at}: ${runs} interleavings run`),
         width: stdout.isTTY ? stdout.columns : widthDefault,
       },
     );
@@ -290,17 +291,17 @@ const readOctets: RaceWorld["read"] = (path) => {
 
 const lsp = command({
   name: "lsp",
-  about: "serve an editor over the language server protocol",
+  about: "start the Bosatsu language server",
   notes: `
-An editor starts this and talks to it over standard input and output; there is nothing to type.
-It shows problems while one types, types and comments, definitions and uses, renames in all files,
-completes names with their imports, and formats. For VS Code there is an extension in integrations/vscode;
-in another editor name \`yichus lsp\` as the language server of *.bosatsu files.`,
+An editor starts this command and communicates with it over standard input and output. The server provides
+diagnostics, hover, go to definition, references, rename, completion with auto-import, and formatting.
+For VS Code, use the extension in integrations/vscode. In other editors, configure \`yichus lsp\` as the
+language server for *.bosatsu files.`,
   flags: {
     stdio: { about: "accepted because some editors pass it; has no effect" },
     "--clientProcessId": {
       takes: "pid",
-      about: "exit when this process is gone; VS Code passes its own",
+      about: "exit when this process exits (passed by VS Code)",
       whole: [1, 2 ** 31 - 1],
     },
   },
@@ -313,10 +314,10 @@ in another editor name \`yichus lsp\` as the language server of *.bosatsu files.
 
 const repl = command({
   name: "repl",
-  about: "evaluate expressions as they are typed",
+  about: "evaluate Bosatsu expressions interactively",
   notes: `
-Where files are given, all names of the last one are known. A definition is kept for what follows; a line
-that ends with : or an open bracket goes on until an empty one. :type EXPRESSION says a type.`,
+If you pass files, every name in the last one is in scope. Definitions stay in scope for later input. A line
+that ends with : or an open bracket continues until an empty line. :type EXPRESSION prints a type.`,
   operands: { paths: { ...paths, isOptional: true } },
   run: async (given, world) => (await import("./repl/repl.ts")).repl(given, world),
 });

@@ -5,15 +5,15 @@ import { raceClaim } from "./race-claim.ts";
 
 const race = command({
   name: "race",
-  about: "try every order of the statements that functions of the ledger send",
+  about: "run every interleaving of the statements that the ledger's functions send",
   notes: `
-Exit status: 0 the claim holds in every order; 1 it does not; 2 it could not be raced.`,
+Exit codes: 0 the claim holds in every interleaving; 1 the claim is violated; 2 could not run.`,
   operands: {
-    claims: { takes: "file", about: "the source file of the claims", reads: true },
-    claim: { about: "the name of one of them" },
+    claims: { takes: "file", about: "the source file that defines the claims", reads: true },
+    claim: { about: "the name of the claim to check" },
   },
   flags: {
-    result: { takes: "file", about: "write every order with its answers here", writes: true },
+    result: { takes: "file", about: "write the result to this file, as JSON", writes: true },
   },
   run: raceClaim,
 });
@@ -21,7 +21,7 @@ Exit status: 0 the claim holds in every order; 1 it does not; 2 it could not be 
 const program: Program = {
   name: "race-ledger",
   version: self.version,
-  about: "Races the ledger's own functions on a PostgreSQL.",
+  about: "Checks the ledger's functions for races on a temporary PostgreSQL server.",
   commands: [race],
 };
 

@@ -28,7 +28,7 @@ export async function raceClaim(
   }
   const found = Object.entries(claims).find(([name]) => name === claim)?.[1];
   if (found === undefined) {
-    error(`There is no claim "${claim}"; there are ${Object.keys(claims).join(", ")}.\n`);
+    error(`Unknown claim "${claim}". Choose one of: ${Object.keys(claims).join(", ")}.\n`);
     return 2;
   }
   const { title, rule, race: asked } = found;

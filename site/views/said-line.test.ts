@@ -15,7 +15,11 @@ test.each([
   ["interleaving/overtaking", "interleaving.json/explored/interleavings", "by 1 of [56])"],
   ["ledger/verify-clean", "verification.json/scanned/postings", "10 journals, [34] postings"],
   ["race/last-ticket", "race.json/levels/0/broken", "read committed   BROKEN in [22] of 24"],
-  ["race/last-ticket", "race.json/levels/2/orders", "serializable     good in all [24] orders"],
+  [
+    "race/last-ticket",
+    "race.json/levels/2/orders",
+    "serializable     good in all [24] interleavings",
+  ],
 ])("%s printed what %s holds", (run, place, expected) => {
   const [name = "", ...pointer] = place.split("/");
   const line = said(run, name, `/${pointer.join("/")}`);

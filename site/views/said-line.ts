@@ -29,7 +29,7 @@ const sentences: readonly (readonly [RegExp, Sentence])[] = [
   [/^\/price\/arrivalSerial$/, () => "in arrival order (\\d+)"],
   [/^\/price\/bestFixedOrder\/size$/, () => "best in one fixed order (\\d+)"],
   [/^\/scanned\/\w+$/, (_, pointer) => `(\\d+) ${pointer.slice("/scanned/".length)}`],
-  [/^\/levels\/\d+\/orders$/, besides("level", (level) => `^${level} .*?(\\d+) orders`)],
+  [/^\/levels\/\d+\/orders$/, besides("level", (level) => `^${level} .*?(\\d+) interleavings`)],
   [/^\/levels\/\d+\/broken$/, besides("level", (level) => `^${level} .*?(\\d+) of`)],
 ];
 

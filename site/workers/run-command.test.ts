@@ -55,7 +55,7 @@ describe("a folder of what was handed over is like one of a disk", () => {
     ["eval B::y more", 0, '(2, "two")\n'],
     ["eval A a.bosatsu --format json", 0, '"1"\n'],
     ["check c.bosatsu", 2, "c.bosatsu: no such file or directory.\n"],
-    ["test .", 2, "There are no tests: no package has a value of type Test or ProgTest.\n"],
+    ["test .", 2, "No tests found: no package has a value of type Test or ProgTest.\n"],
     ["admit a.bosatsu --batch b.json", 2, "b.json: cannot be read: no such file was provided.\n"],
     ["verify-certificate ../result.json", 2, "not an admission result"],
   ])("%s", async (line, status, said) => {

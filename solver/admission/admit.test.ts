@@ -80,27 +80,27 @@ describe("the sample batch", () => {
     const { text } = await admitFiles(parity);
     expect(text.split("\n").slice(10)).toEqual([
       "4 admitted, 4 deferred, 0 inconclusive.",
-      "Order of the write: t1 t2 t3 t8",
+      "Write order: t1 t2 t3 t8",
       "Admitted 4; best in any order 4; one by one in arrival order 5; best in one fixed order 6.",
-      "Replayed through the handlers: 3 orders with 12 steps, and 1 of 1 groups from all their subsets with 32 steps; every balance was as declared.",
+      "Replayed through the handlers: 3 orders with 12 steps, and 1 of 1 groups over all subsets with 32 steps; every balance matched the specification.",
       "",
-      "t4 is turned away by non-negative (A at least 0): it takes 80, and 200 can be taken, 130 of it held by t1 and t2, which leaves 70: 10 short.",
+      "t4 is deferred by non-negative (A at least 0): it takes 80, but the headroom is 70 (130 of 200 is reserved by t1 and t2), so it is 10 short.",
       "Without t1, t4 would fit.",
       "It would fit with 10 more on A at the start, or if it took at most 70.",
-      "t4 is admitted only if it moves at most 70, the other admitted ones staying.",
-      "t5 is turned away by d-stays-even: no order of it with t1 and t8 keeps it.",
-      "Alone it breaks it already.",
-      "t6 is turned away by credit-cap (D at most 200): it adds 25, and 50 can be added, 30 of it held by t1, which leaves 20: 5 short.",
+      "t4 is admitted only if it moves at most 70, given the other admitted operations.",
+      "t5 is deferred by d-stays-even: every order with t1 and t8 violates the property.",
+      "It violates the property even on its own.",
+      "t6 is deferred by credit-cap (D at most 200): it adds 25, but the headroom is 20 (30 of 50 is reserved by t1), so it is 5 short.",
       "Without t1, t6 would fit.",
       "It would fit with 5 less on D at the start, or if it added at most 20.",
-      "t7 is turned away by non-negative (B at least 0): it takes 20, and 60 can be taken, 45 of it held by t3, which leaves 15: 5 short.",
+      "t7 is deferred by non-negative (B at least 0): it takes 20, but the headroom is 15 (45 of 60 is reserved by t3), so it is 5 short.",
       "Without t3, t7 would fit.",
       "It would fit with 5 more on B at the start, or if it took at most 15.",
-      "t7 is admitted only if it moves at most 15, the other admitted ones staying.",
-      "t7 would fit alone once this write is made.",
-      "The whole batch keeps A's bounds in every order only if A starts with at least 210; it starts with 200.",
-      "The whole batch keeps B's bounds in every order only if B starts with at least 65; it starts with 60.",
-      "The whole batch keeps D's bounds in every order only if D starts with at least 55 and at most 145; it starts with 150.",
+      "t7 is admitted only if it moves at most 15, given the other admitted operations.",
+      "t7 would fit on its own after this write.",
+      "The whole batch stays within A's bounds in every order only if A starts with at least 210; it starts with 200.",
+      "The whole batch stays within B's bounds in every order only if B starts with at least 65; it starts with 60.",
+      "The whole batch stays within D's bounds in every order only if D starts with at least 55 and at most 145; it starts with 150.",
       "",
     ]);
   });
@@ -169,7 +169,7 @@ describe("a bound on a sum of keys", () => {
   test("is not called like a key, and adds up keys that there are", async () => {
     const named = edited(summed, spec, '"reserve"', '"B"');
     expect((await admitFiles(named)).problems).toContain(
-      'The bound "B" of a sum has the same name as a key.',
+      'The sum bound "B" has the same name as a key.',
     );
     const unknown = edited(summed, spec, '["B", "C"]', '["B", "Z"]');
     expect((await admitFiles(unknown)).problems).toContain(
@@ -220,7 +220,7 @@ describe("model drift takes back the whole batch", () => {
     [
       "a key that vanishes",
       edit(handlers, credit, `${credit}.remove_key("B")`),
-      "Model drift at step 1 of the witness order, t1 (transfer): B should be 60 and is gone. See ledger_handlers.bosatsu:19:10.",
+      "Model drift at step 1 of the witness order, t1 (transfer): B should be 60 and is missing. See ledger_handlers.bosatsu:19:10.",
     ],
     [
       "the first of several keys, in the order of the view",

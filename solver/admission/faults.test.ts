@@ -90,7 +90,7 @@ const rows: readonly (readonly [string, (files: Files) => Files, string])[] = [
       'Operation("transfer", [Dec(text -> text, (_: String) -> 1)])',
       "_ = (source_of, target_of, amount_of, Inc(source_of, amount_of))",
     ),
-    "ledger.spec.bosatsu:24:27 The rows of `transfer` take another input than its handler does, or one that is not known here.",
+    "ledger.spec.bosatsu:24:27 The rows of `transfer` have an input type that is unknown or differs from the handler's.",
   ],
   [
     "rows whose input is a parameter of a helper",
@@ -98,12 +98,12 @@ const rows: readonly (readonly [string, (files: Files) => Files, string])[] = [
       'rows_of("transfer", source_of, amount_of)',
       '_ = (target_of, Inc(source_of, amount_of))\n\ndef rows_of[a](_: String, key: a -> String, amount: a -> Int) -> Operation:\n  Operation("transfer", [Dec(key, amount)])',
     ),
-    "ledger.spec.bosatsu:19:25 The rows of `transfer` take another input than its handler does, or one that is not known here.",
+    "ledger.spec.bosatsu:19:25 The rows of `transfer` have an input type that is unknown or differs from the handler's.",
   ],
   [
     "rows taken out of another operation",
     made(`match ${operation}:\n      case Operation(_, rows): Operation("transfer", rows)`, ""),
-    "ledger.spec.bosatsu:25:54 The rows of `transfer` take another input than its handler does, or one that is not known here.",
+    "ledger.spec.bosatsu:25:54 The rows of `transfer` have an input type that is unknown or differs from the handler's.",
   ],
   [
     "a name that is not a literal",
@@ -111,7 +111,7 @@ const rows: readonly (readonly [string, (files: Files) => Files, string])[] = [
       "Operation(name, [Dec(source_of, amount_of), Inc(target_of, amount_of)])",
       'name = "transfer"',
     ),
-    "ledger.spec.bosatsu:24:15 The name of an operation has to be a literal string where the operation is made.",
+    "ledger.spec.bosatsu:24:15 The name passed to `Operation` must be a string literal.",
   ],
   [
     "`Operation` passed on as a function",
@@ -119,17 +119,17 @@ const rows: readonly (readonly [string, (files: Files) => Files, string])[] = [
       "apply(Operation, [Dec(source_of, amount_of), Inc(target_of, amount_of)])",
       'def apply(make, rows): make("transfer", rows)',
     ),
-    "ledger.spec.bosatsu:24:11 `Operation` is passed on as a function here, which hides what it is applied to.",
+    "ledger.spec.bosatsu:24:11 `Operation` is passed as a function here, so its arguments cannot be checked.",
   ],
   [
     "two bounds of one name",
     inSpec('"credit-cap"', '"non-negative"'),
-    'ledger.spec.bosatsu:16:1 Two bounds or properties are called "non-negative".',
+    'ledger.spec.bosatsu:16:1 Two bounds or properties are named "non-negative".',
   ],
   [
     "a bound on a key that does not exist",
     (files) => edited(files, domain, 'credit_account = "D"', 'credit_account = "Z"'),
-    'ledger.spec.bosatsu:16:1 The bound "credit-cap" is about "Z", a key that the state does not have.',
+    'ledger.spec.bosatsu:16:1 The bound "credit-cap" refers to the key "Z", which is not in the state.',
   ],
   [
     "a property that reads a key that does not exist",
@@ -145,7 +145,7 @@ const rows: readonly (readonly [string, (files: Files) => Files, string])[] = [
         "Entries\n",
         "Entries, KeyProperty\n",
       ),
-    'ledger.spec.bosatsu:16:1 The property "p" reads "Z", a key that the state does not have.',
+    'ledger.spec.bosatsu:16:1 The property "p" reads the key "Z", which is not in the state.',
   ],
   [
     "a view that lists a key twice",
@@ -155,7 +155,7 @@ const rows: readonly (readonly [string, (files: Files) => Files, string])[] = [
   [
     "a view that contradicts itself",
     viewed('Balances(_ -> [("A", 200), ("B", 60), ("C", 40), ("D", 4)], balance_of)'),
-    'ledger.spec.bosatsu:16:1 The view lists another balance of "D" than it gives for the key.',
+    `ledger.spec.bosatsu:16:1 The view's listing and its lookup return different balances for "D".`,
   ],
   [
     "a cell of another name",
@@ -179,7 +179,7 @@ const rows: readonly (readonly [string, (files: Files) => Files, string])[] = [
           'accounts = cell("accounts", 3)\n\nother = cell("other", opening)',
         ),
       ),
-    'ledger_handlers.bosatsu:11:1 The cell "accounts" holds another type than the state of the specification.',
+    'ledger_handlers.bosatsu:11:1 The cell "accounts" has a different type from the state in the specification.',
   ],
   [
     "two cells of one name",
@@ -190,7 +190,7 @@ const rows: readonly (readonly [string, (files: Files) => Files, string])[] = [
         "# Moves the amount",
         'second = cell("accounts", opening)\n\n# Moves the amount',
       ),
-    'ledger_handlers.bosatsu:11:1 Two cells are called "accounts".',
+    'ledger_handlers.bosatsu:11:1 Two cells are named "accounts".',
   ],
   [
     "two handlers of one name",
@@ -234,7 +234,7 @@ describe("batches that are refused whole", () => {
       "a duplicate id",
       '"id": "t2"',
       '"id": "t1"',
-      'batch-sample.json: at /1/id: the id "t1" already belongs to operation 0.',
+      'batch-sample.json: at /1/id: the id "t1" is already used by operation 0.',
     ],
     [
       "an unknown operation",

@@ -4,28 +4,28 @@ import { namedResult, onesThen, transfersResult } from "./results.testing.ts";
 import { certifiedText } from "./text.ts";
 
 const shared = [
-  "that the files have these digests, and that this mode and search bound were asked for",
-  "that the state starts with these keys and balances, under these bounds",
-  "that these operations came in this order, each with this footprint and these effects",
+  "the file digests, the mode and the search bound",
+  "the initial keys, balances and bounds",
+  "the arrival order, footprints and effects of the operations",
 ];
-const handlers = "that the handlers did this when they were run";
+const handlers = "the behavior of the handlers during replay";
 const searched = [
-  "that the sets of the price are as large as it says, and none is larger",
-  "that the properties hold in the order given, in so many orders, and in no set that was refused for them",
+  "that the set sizes under price are achievable and maximal",
+  "that the properties hold in the given order, the number of safe orders, and the deferrals due to properties",
 ];
-const drifted = "which operations were searched together before the drift took that back";
+const drifted = "which operations were searched together before drift invalidated the decision";
 
 test.for<readonly [string, readonly string[]]>([
   ["of nothing", [handlers]],
   ["all of them", [handlers]],
   ["none decided", []],
-  ["carried", ["that each carried operation has this age", handlers]],
+  ["carried", ["the age of each carried operation", handlers]],
   ["unknown key and broken bound", [handlers]],
   ["broken sum", [handlers]],
-  ["broken property", ["that the state starts with a property broken", handlers]],
+  ["broken property", ["that the initial state violates a property", handlers]],
   ["unclassified write", ["which handlers can write the state"]],
   ["no implementing write", ["which handlers can write the state", handlers]],
-  ["refused by a rule", ["that the rules of the domain refuse these operations", handlers]],
+  ["refused by a rule", ["that the domain rules refuse these operations", handlers]],
   ["without handlers", []],
   ["two components", [...searched, handlers]],
   ["drift in reverse", [drifted, handlers]],
@@ -39,7 +39,7 @@ test("how many claims hold is counted, and said before what needs a rerun", asyn
   const certified = certify(await namedResult("all of them"));
   expect(certified).toEqual({ ok: true, checked: 71, rerun: [...shared, handlers] });
   expect(certifiedText(certified)).toBe(
-    `71 claims hold. What no sum can settle needs a rerun:\n- ${[...shared, handlers].join("\n- ")}\n`,
+    `71 claims hold. Only a rerun can verify the following:\n- ${[...shared, handlers].join("\n- ")}\n`,
   );
 });
 

@@ -54,29 +54,26 @@ function needsRerun(ledger: Ledger): readonly string[] {
   const isUnwritten = !isDrifted && reasons.some(({ operation }) => operation !== undefined);
   const violated = reasons.flatMap((about) => about.violated ?? []);
   const sentences: readonly (readonly [isNeeded: boolean, sentence: string])[] = [
-    [true, "that the files have these digests, and that this mode and search bound were asked for"],
-    [true, "that the state starts with these keys and balances, under these bounds"],
-    [true, "that these operations came in this order, each with this footprint and these effects"],
+    [true, "the file digests, the mode and the search bound"],
+    [true, "the initial keys, balances and bounds"],
+    [true, "the arrival order, footprints and effects of the operations"],
     [
       operations.some(({ verdict }) => verdict === "refused"),
-      "that the rules of the domain refuse these operations",
+      "that the domain rules refuse these operations",
     ],
-    [carried !== undefined, "that each carried operation has this age"],
+    [carried !== undefined, "the age of each carried operation"],
     [
       price !== null && !isEnumerated(ledger),
-      "that the sets of the price are as large as it says, and none is larger",
+      "that the set sizes under price are achievable and maximal",
     ],
     [
       components.length > 0,
-      "that the properties hold in the order given, in so many orders, and in no set that was refused for them",
+      "that the properties hold in the given order, the number of safe orders, and the deferrals due to properties",
     ],
     [isUnwritten, "which handlers can write the state"],
-    [
-      violated.some((name) => !isBound(ledger, name)),
-      "that the state starts with a property broken",
-    ],
-    [isDrifted, "which operations were searched together before the drift took that back"],
-    [replay.status !== "not run", "that the handlers did this when they were run"],
+    [violated.some((name) => !isBound(ledger, name)), "that the initial state violates a property"],
+    [isDrifted, "which operations were searched together before drift invalidated the decision"],
+    [replay.status !== "not run", "the behavior of the handlers during replay"],
   ];
   return sentences.flatMap(([isNeeded, sentence]) => (isNeeded ? [sentence] : []));
 }

@@ -17,7 +17,7 @@ export const checkComponents: Part = (ledger, check) => {
     check(
       `${pointer}/candidates`,
       candidates,
-      such(candidates, isNew, "others, in order of arrival"),
+      such(candidates, isNew, "other operations, in arrival order"),
     );
     for (const id of candidates) componentOf.set(id, at);
     last = first;

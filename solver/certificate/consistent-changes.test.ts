@@ -108,7 +108,7 @@ test.for<readonly [string, string, Readonly<Record<string, unknown>>, string, st
     "by bounds",
     { "/components": [component] },
     "/components/0/candidates",
-    "others, in order of arrival",
+    "other operations, in arrival order",
   ],
   [
     "an order of more than was admitted",
@@ -167,7 +167,7 @@ test.for<readonly [string, string, Readonly<Record<string, unknown>>, string, st
       "/components/0/allOrders": "2",
     },
     "/components/1/candidates",
-    "others, in order of arrival",
+    "other operations, in arrival order",
   ],
   [
     "a sum that is not called after its bound",

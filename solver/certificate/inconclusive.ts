@@ -25,7 +25,7 @@ export function checkInconclusive(
   }
   switch (reason) {
     case "model drift":
-      check(`${pointer}/reason`, reason, new Words("another reason, since nothing drifted"));
+      check(`${pointer}/reason`, reason, new Words("another reason, since there was no drift"));
       return;
     case "unknown key":
       // Suggestions cannot be checked without the state.

@@ -41,7 +41,7 @@ export const checkKeys: Part = ({ admission, decided, isDecided }, check) => {
       check(
         `${pointer}/bounds/${place}/limit`,
         bound.limit,
-        such(bound.limit, holds, `a limit that ${end} keeps`),
+        such(bound.limit, holds, `a limit that ${end} satisfies`),
       );
     }
     const range = isDecided ? independentRange(key, asked(key.key)) : undefined;

@@ -6,10 +6,10 @@ export function certifiedIn(text: string): Certified | string {
   try {
     return certify(text);
   } catch (error) {
-    if (error instanceof SyntaxError) return `this is not JSON: ${error.message}`;
+    if (error instanceof SyntaxError) return `invalid JSON: ${error.message}`;
     if (error instanceof $ZodError) {
       const [issue] = error.issues;
-      return `this is not an admission result: ${issue?.message} at /${issue?.path.join("/")}`;
+      return `not an admission result: ${issue?.message} at /${issue?.path.join("/")}`;
     }
     throw error;
   }

@@ -16,16 +16,16 @@ const open: readonly (readonly [string, RegExp])[] = [
   ],
   ["that the state starts with these keys", /^\/operations\/\d+\/about\/near\b/],
   ["that the rules of the domain refuse", /^\/operations\/\d+\/rule$/],
-  ["that each carried operation has this age", /^\/operations\/\d+\/age$/],
+  ["the age of each carried operation", /^\/operations\/\d+\/age$/],
   ["that the sets of the price are as large as it says", /^\/price\//],
   [
     "that the properties hold in the order given",
     /^\/(components\/\d+\/(keys|properties|safeOrders)|operations\/\d+\/(fitsAfterWrite|why\/0\/(property|smallest|repair)))\b/,
   ],
   ["which handlers can write the state", /^\/operations\/\d+\/about\/operation$/],
-  ["that the state starts with a property broken", /^\/operations\/\d+\/about\b/],
+  ["that the initial state violates a property", /^\/operations\/\d+\/about\b/],
   ["which operations were searched together", /^\/components(\/\d+(\/candidates\b.*)?)?$/],
-  ["that the handlers did this when they were run", /^\/replay\b/],
+  ["the behavior of the handlers during replay", /^\/replay\b/],
 ];
 
 test.for(resultNames)("every change of a result is noticed, or needs a rerun: %s", async (name) => {

@@ -32,9 +32,9 @@ export function* tamperings(json: unknown): Generator<Tampering> {
   }
 }
 
-type Place = { readonly path: readonly string[]; readonly value: unknown };
+type JsonNode = { readonly path: readonly string[]; readonly value: unknown };
 
-function* places(value: unknown, path: readonly string[]): Generator<Place> {
+function* places(value: unknown, path: readonly string[]): Generator<JsonNode> {
   yield { path, value };
   if (typeof value !== "object" || value === null) return;
   for (const [name, part] of Object.entries(value)) yield* places(part, [...path, name]);

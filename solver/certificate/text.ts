@@ -4,11 +4,11 @@ import type { Certified } from "./certificate.ts";
 export function certifiedText(certified: Certified): string {
   if (!certified.ok) {
     const { pointer, found, expected } = certified.claim;
-    return `Refuted at ${pointer}: it says ${JSON.stringify(found)}, and should say ${JSON.stringify(expected)}.\n`;
+    return `Refuted at ${pointer}: found ${JSON.stringify(found)}, expected ${JSON.stringify(expected)}.\n`;
   }
   const rerun = certified.rerun.map((claim) => `- ${claim}`);
   return `${[
-    `${certified.checked} claims hold. What no sum can settle needs a rerun:`,
+    `${certified.checked} claims hold. Only a rerun can verify the following:`,
     ...rerun,
   ].join("\n")}\n`;
 }

@@ -5,7 +5,7 @@ const name = z
   .string()
   .regex(
     /^[a-z][A-Za-z0-9_]*$/,
-    "a name of letters, digits and _ that begins with a lower-case letter",
+    "a name that starts with a lowercase letter and contains only letters, digits and _",
   );
 const limit = z.union([z.int(), z.string().regex(/^-?\d+$/), z.bigint()]);
 
@@ -22,7 +22,7 @@ const operation = z
   })
   .refine(
     ({ takes, adds }) => takes.length + adds.length > 0,
-    "a key that it takes from or adds to",
+    "at least one field in takes or adds",
   );
 
 const bound = z
@@ -57,8 +57,7 @@ export function readDeclaration(text: string): Declaration | string {
   if (declared.success) return declared.data;
   const [issue] = declared.error.issues;
   const place = issue?.path.map((step) => `/${String(step)}`).join("") ?? "";
-  const at = ` at ${place || "the top"}: `;
-  if (issue?.code === "unrecognized_keys")
-    return `${at}there is no field ${issue.keys.join(", ")} here`;
+  const at = ` at ${place || "the top level"}: `;
+  if (issue?.code === "unrecognized_keys") return `${at}unknown field ${issue.keys.join(", ")}`;
   return `${at}expected ${issue?.message.replace(/^(?:Invalid input: )?(?:expected )?/, "")}`;
 }

@@ -47,8 +47,10 @@ test("operations that are declared as data are decided, explained and certified 
     replay: { status: "not run", orders: 0 },
     admitted: ["m1", "v"],
   });
-  expect(text).toContain("m3 is refused whatever the balances are: it has to have size above 0.");
-  expect(text).toContain(`m2 is turned away by cap \${of} "b" (b at most 9)`);
+  expect(text).toContain(
+    'm3 is refused regardless of balances: it fails the requirement "size above 0".',
+  );
+  expect(text).toContain(`m2 is deferred by cap \${of} "b" (b at most 9)`);
   expect(certify(result ?? "")).toMatchObject({ ok: true });
 });
 
@@ -56,11 +58,11 @@ test.each([
   ["{", "1:2: expected a key in double quotes, found end of input"],
   [
     '{"operations": {"a": {"takes": ["k"], "amounts": "x"}}}',
-    " at /operations/a: there is no field amounts here",
+    " at /operations/a: unknown field amounts",
   ],
   [
     '{"operations": {"a": {"amount": "x"}}}',
-    " at /operations/a: expected a key that it takes from or adds to",
+    " at /operations/a: expected at least one field in takes or adds",
   ],
   ['{"operations": {}, "limits": {"a": {}}}', " at /limits/a: expected either atLeast or atMost"],
 ])("%s is refused with its place", (text, why) => {

@@ -13,6 +13,6 @@ export async function programOf(source: Source): Promise<GivenFile | string> {
   if (!path.endsWith(".json")) return source;
   const declaration = readDeclaration(text);
   if (typeof declaration === "string") return `${path}:${declaration}.`;
-  const wording = { package: "Declared", about: "Made from data." };
+  const wording = { package: "Declared", about: "Generated from JSON rules." };
   return { path, text: programText(declaration, wording), sha256: await sha256OfText(text) };
 }

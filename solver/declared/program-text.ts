@@ -28,22 +28,22 @@ export function programText(declaration: Declaration, wording: Wording): string 
     `# ${wording.about}\npackage ${wording.package}`,
     `from Yichus/IO import IO, bind, cell, read, write\nfrom Yichus/Spec import (\n  ${importsOf(declaration).join(", ")}\n)`,
     `export (\n  ${exported.join(", ")}\n)\nexposes (Yichus/IO, Yichus/Spec)`,
-    `# An operation of each kind has these fields: in a table, a column each.\n${operations.map((each) => structText(each, wording)).join("\n")}`,
+    `# The input fields of each operation. In a CSV batch, each field is a column.\n${operations.map((each) => structText(each, wording)).join("\n")}`,
     ...(wording.helpers === undefined ? [] : [wording.helpers]),
     ...(operations.some(([, { amount }]) => typeof amount === "string")
       ? [
-          "# A negative amount would take what somebody else has.\ndef is_positive(amount: Int) -> Bool: cmp_Int(amount, 0) matches GT",
+          "# A negative amount would reverse the direction of the operation.\ndef is_positive(amount: Int) -> Bool: cmp_Int(amount, 0) matches GT",
         ]
       : []),
     changeText(newKeys),
-    `# The balances, where none come in with --state.
+    `# The initial balances, used when --state is not given.
 opening: Dict[String, Int] = {${(wording.opening ?? []).map(([key, balance]) => `${literal(key)}: ${balance}`).join(", ")}}
 
 balances = cell("balances", opening)`,
     ...operations.map((each) => handlerText(each, wording)),
     ...(newKeys === undefined
       ? []
-      : [`# What a new key starts with.\nnew_keys = Default(_ -> Some(${newKeys}))`]),
+      : [`# The initial balance of a new key.\nnew_keys = Default(_ -> Some(${newKeys}))`]),
     specText(declaration, wording),
   ];
   return `${parts.join("\n\n")}\n`;
@@ -88,7 +88,7 @@ function structText([name, operation]: [string, Operation], { defaults = {} }: W
 
 function changeText(newKeys: Declaration["newKeys"]): string {
   const otherwise = newKeys === undefined ? "now" : `now.add_key(key, ${newKeys}.add(by))`;
-  return `# The balances after one of them has changed.
+  return `# Returns the balances with one of them changed.
 def with_change(now: Dict[String, Int], key: String, by: Int) -> Dict[String, Int]:
   match now.get_key(key):
     case Some(balance): now.add_key(key, balance.add(by))
@@ -139,7 +139,7 @@ function specText({ operations, limits }: Declaration, { effects = {} }: Wording
     const kind = atLeast === undefined ? "AtMost" : "AtLeast";
     return `    ${kind}(${literal(name)}, ${keys}, _ -> ${atLeast ?? atMost}),\n`;
   });
-  return `# What each operation takes and adds, and the limits that every order has to keep.
+  return `# The debits and credits of each operation, and the bounds that must hold in every order.
 spec: Spec[Dict[String, Int]] = Spec {
   cell: "balances",
   initial: opening,

@@ -18,17 +18,17 @@ export function init({ template, folder = template }: Options, { write, out }: W
   const taken = files.find(({ path }) => existsSync(path));
   if (taken !== undefined) {
     throw new CannotRun(
-      `${taken.path} is there already; name another folder, as in yichus init ${template} --folder mine`,
+      `${taken.path} already exists. Choose another directory: yichus init ${template} --folder mine`,
     );
   }
   try {
     mkdirSync(folder, { recursive: true });
   } catch (error) {
-    throw new CannotRun(`${folder}: cannot be made: ${whyNot(error)}.`);
+    throw new CannotRun(`${folder}: cannot be created: ${whyNot(error)}.`);
   }
   write(files);
   out(
-    `${files.map(({ path }) => `${path}\n`).join("")}\nGo on with:\n  cd ${folder}\n  yichus admit . --batch batch.csv --state balances.csv --explain\n`,
+    `${files.map(({ path }) => `${path}\n`).join("")}\nNext steps:\n  cd ${folder}\n  yichus admit . --batch batch.csv --state balances.csv --explain\n`,
   );
   return 0;
 }

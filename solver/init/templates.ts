@@ -20,12 +20,12 @@ const templates = {
       operations: { transfer: { ...none, takes: ["source"], adds: ["target"], amount: "amount" } },
       limits: { "no overdraft": { atLeast: 0 } },
     },
-    wording: { package: "Transfer", about: "Money moves between accounts, and none is overdrawn." },
+    wording: { package: "Transfer", about: "Transfers between accounts, with no overdrafts." },
     balances: "account,balance\nann,200\nbo,60\ncy,40\n",
     batch: "id,source,target,amount\nrent,ann,bo,150\ngift,ann,cy,80\nlunch,bo,cy,20\n",
     change: [
-      "Put your accounts into balances.csv, in cents where there are any.",
-      'Add a limit: `AtMost("cap", Key("cy"), _ -> 500)` among the bounds.',
+      "List your accounts in balances.csv, with amounts in minor units such as cents.",
+      'Add a cap: put `AtMost("cap", Key("cy"), _ -> 500)` in the list of bounds.',
       "Add a fee: one more `Dec` in the specification, and one more `with_change` in the handler.",
     ],
   },
@@ -37,14 +37,14 @@ const templates = {
       },
       limits: { "not oversold": { atLeast: 0 }, "the hall": { atMost: 150 } },
     },
-    wording: { package: "Seats", about: "Free seats of shows: reserved, and given back." },
+    wording: { package: "Seats", about: "Seat reservations and releases for shows." },
     balances: "show,free\nmatinee,40\nevening,120\nlate,12\n",
     batch:
       "id,operation,show,seats,customer\nr1,reserve,late,8,ann\nr2,release,late,4,\nr3,reserve,late,6,bo\nr4,reserve,evening,2,cy\n",
     change: [
-      "Put your shows, and the seats that are free, into balances.csv.",
-      "Change what the hall holds: the `AtMost` among the bounds.",
-      "Give a reservation more fields, such as a price: in its `struct`, and in each pattern.",
+      "List your shows and their free seats in balances.csv.",
+      "Change the hall's capacity: edit the `AtMost` bound.",
+      "Add a field such as a price to a reservation: edit its `struct` and each pattern that matches it.",
     ],
   },
   budget: {
@@ -57,14 +57,17 @@ const templates = {
         "company reserve": { atLeast: 50_000, sumOf: ["sales", "it", "hr"] },
       },
     },
-    wording: { package: "Budget", about: "What departments may still spend, each and together." },
+    wording: {
+      package: "Budget",
+      about: "Spending limits for each department and for the company.",
+    },
     balances: "department,left\nsales,30000\nit,60000\nhr,5000\n",
     batch:
       "id,department,cost,approver\np1,sales,20000,kim\np2,it,20000,lee\np3,sales,15000,kim\np4,it,9000,lee\n",
     change: [
-      "Put your departments, and what each has left, into balances.csv.",
-      "Change the reserve, and name the departments that share it, in the `SumOf`.",
-      "Give money back: an operation `cancel` with an `Inc`, as in the template seats.",
+      "List your departments and their remaining budgets in balances.csv.",
+      "Change the reserve and the departments that share it: edit the `SumOf` bound.",
+      "Add refunds: a `cancel` operation with an `Inc`, like `release` in the seats template.",
     ],
   },
   quota: {
@@ -77,16 +80,16 @@ const templates = {
     },
     wording: {
       package: "Quota",
-      about: "Calls that customers have left; a new customer has a hundred.",
+      about: "API call quotas. A new customer starts with 100.",
       defaults: { weight: "1" },
     },
     balances: "customer,left\nacme,60\nbob,3\n",
     batch:
       "id,customer,weight,endpoint\nc1,bob,2,/search\nc2,bob,5,/export\nc3,acme,,/search\nc4,newcomer,1,/search\n",
     change: [
-      "Put your customers, and the calls that each has left, into balances.csv.",
-      "Change what a new customer has: `new_keys`, and the same number in `with_change`.",
-      "Refuse what is too heavy: one more `Require` in the specification, and the handler asks the same.",
+      "List your customers and their remaining quotas in balances.csv.",
+      "Change a new customer's quota: edit `new_keys` and the same number in `with_change`.",
+      "Refuse expensive calls: add a `Require` to the specification and the same check to the handler.",
     ],
   },
   points: {
@@ -101,7 +104,7 @@ const templates = {
     },
     wording: {
       package: "Points",
-      about: "Points of members: earned by spending, redeemed and given away.",
+      about: "Loyalty points that members earn, redeem and give to each other.",
       effects: { earn: "points_for(cents)" },
       helpers:
         "# Two points for each whole euro.\ndef points_for(cents: Int) -> Int: cents.div(100).mul(2)",
@@ -110,9 +113,9 @@ const templates = {
     batch:
       "id,operation,member,cents,points,giver,receiver\ne1,earn,ann,12050,,,\nx1,redeem,ann,,500,,\ng1,gift,,,1000,bo,cy\nx2,redeem,cy,,300,,\n",
     change: [
-      "Put your members and their points into balances.csv.",
-      "Change what an euro earns: `points_for`, which specification and handler share.",
-      "Change the cap: the `AtMost` among the bounds.",
+      "List your members and their points in balances.csv.",
+      "Change the points per euro: edit `points_for`, which the specification and the handler share.",
+      "Change the cap: edit the `AtMost` bound.",
     ],
   },
 } satisfies Record<string, Template>;
@@ -146,7 +149,7 @@ from ${name} import with_change
 
 tests = TestSuite("balances", [
   Assertion({"a": 5}.with_change("a", 2).get_key("a") matches Some(7), "a change is added"),
-  Assertion({"a": 5, "b": 1}.with_change("a", 2).get_key("b") matches Some(1), "others stay"),
+  Assertion({"a": 5, "b": 1}.with_change("a", 2).get_key("b") matches Some(1), "other balances are unchanged"),
 ])
 `;
 }
@@ -158,12 +161,12 @@ ${about}
 
 \`\`\`sh
 yichus admit . --batch batch.csv --state balances.csv --next-state after.csv --explain
-yichus hunt .      # looks for a batch on which the handlers depart from the specification
+yichus hunt .      # searches for a batch on which the handlers drift from the specification
 yichus test .
-yichus watch . --batch batch.csv --state balances.csv   # decides again on every save
+yichus watch . --batch batch.csv --state balances.csv   # reruns on every save
 \`\`\`
 
-What to change, in ${name}.bosatsu unless said:
+Suggested first edits (in ${name}.bosatsu unless another file is named):
 
 ${change.map((line) => `- ${line}`).join("\n")}
 `;

@@ -342,7 +342,7 @@ describe("replay", () => {
 
   test.each([
     [["a", "x"], 'replay.json: at /1: the scenario has no operation "x".'],
-    [["a", "a", "a"], "replay.json: at /2: a has come to its end already."],
+    [["a", "a", "a"], "replay.json: at /2: a has already finished."],
   ])("%j", async (replay, problem) => {
     const { status, problems } = await ask(lost, scenario, { replay });
     expect(status).toBe(2);
@@ -354,12 +354,12 @@ describe("what does not fit", () => {
   test.each([
     [lost, "a: decrement 1", 'at /operations/0/operation: there is no handler "decrement"'],
     [lost, "a: increment x", "at /operations/0/input: expected a whole number"],
-    [lost, "a: increment 1, a: increment 1", 'at /operations/1/id: the id "a" already belongs'],
+    [lost, "a: increment 1, a: increment 1", 'at /operations/1/id: the id "a" is already used'],
     [`${counter}export increment\n`, "a: increment 1", "No package exports properties"],
     [
       lost.replace("n_is(2)", 'n_is(2)), Sometimes("none is lost", n_is(1)'),
       "a: increment 1",
-      'Two properties are called "none is lost".',
+      'Two properties are named "none is lost".',
     ],
     [
       `${counter}
@@ -371,14 +371,14 @@ properties = [Sometimes("x", writes(0))]
 export (increment, properties)
 `,
       "a: increment 1",
-      'The property "x" does not only read: it has a write.',
+      'The property "x" must be read-only, but it contains a write.',
     ],
     [
       `${lost}\ndef inner(by: Int) -> IO[Unit]:\n  _ <- increment(by).bind()\n  cell("new", 0).write(1)\nexport inner\n`,
       "a: inner 1",
-      'This uses a cell "new" that is no top-level value',
+      'The cell "new" is not a top-level value',
     ],
-    [`${lost}\nk = cell("n", 0)\nexport k\n`, "a: increment 1", 'Two cells are called "n".'],
+    [`${lost}\nk = cell("n", 0)\nexport k\n`, "a: increment 1", 'Two cells are named "n".'],
   ])("%#", async (body, operations, problem) => {
     const { status, problems } = await ask(body, scenarioOf(operations));
     expect(status).toBe(2);
@@ -391,7 +391,7 @@ export (increment, properties)
     [{ properties: ["none"] }, 'at /properties/0: there is no property "none"'],
     [
       { steps: [] },
-      'at /steps: a scenario has schema, operations, initial, properties, database, but no "steps"',
+      'at /steps: unknown field "steps"; a scenario has schema, operations, initial, properties, database',
     ],
     [{ schema: "yichus.scenario/2" }, 'at /schema: expected "yichus.scenario/1"'],
   ])("%j", async (rest, problem) => {
@@ -414,14 +414,14 @@ test("the text tells the violation step by step", async () => {
   expect(text).toBe(`VIOLATED  always at the end: none is lost (broken by 4 of 6)
 holds     sometimes: both count (reached by 2 of 6)
 
-Explored 8 states, 11 steps of at most 1,000,000. They stand for all 6 interleavings.
-All operations were explored together; a, b are equal.
+Explored 8 states, 11 steps of at most 1,000,000. They cover all 6 interleavings.
+All operations were explored together; a, b are symmetric.
 
-How "none is lost" is not so at the end: 4 steps, 1 interruption (the fewest that do).
+How "none is lost" fails at the end: 4 steps, 1 preemption (the minimum).
      n = 0
   1. a reads n: 0.
      n = 0
-  2. b, interrupting a, reads n: 0.
+  2. b, preempting a, reads n: 0.
      n = 0
   3. b writes n: 1.
      n = 1

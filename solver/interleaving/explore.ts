@@ -63,7 +63,7 @@ function explored(model: Model, members: readonly number[], stepsMax: number): G
     throw questionFault(
       `/operations/${members[threadsMax]}`,
       `${members.length} operations share cells, and at most ${threadsMax} can be explored together.`,
-      "Leave operations out: what goes wrong among many mostly goes wrong among few.",
+      "Remove some operations: most concurrency bugs need only a few.",
     );
   }
   const touched = model.cells.map(() => false);

@@ -25,7 +25,7 @@ export function readSchedule(model: Model, { path, text }: Source): readonly num
   const { stopped } = simulate(model, order);
   if (stopped !== undefined) {
     const { id } = model.operations[order[stopped.at] ?? 0] ?? {};
-    const why = stopped.because === "ended" ? "has come to its end already" : "has to wait here";
+    const why = stopped.because === "ended" ? "has already finished" : "is blocked at this step";
     throw refuse(pointerOf(stopped.at), `${id} ${why}`);
   }
   return order;
@@ -41,7 +41,7 @@ function idsIn(
   }
   const steps = json instanceof Map ? json.get("schedule") : undefined;
   if (steps === undefined || !isJsonArray(steps)) {
-    throw refuse("the top", "expected an array of ids, or a result with a schedule");
+    throw refuse("the top level", "expected an array of ids, or a result with a schedule");
   }
   const pointerOf = (at: number): string => `/schedule/${at}/operation`;
   const ids = steps.map((step, at) =>

@@ -45,16 +45,16 @@ function readWhole(text: string): ReadCell {
     return (number === undefined ? undefined : wholeDigits(number)) ?? [];
   });
   const [reading, other] = new Set(readings);
-  if (reading === undefined) return { ok: false, why: `${shown(text)} is no whole number` };
+  if (reading === undefined) return { ok: false, why: `${shown(text)} is not an integer` };
   if (other === undefined) return is(reading);
-  const why = `${shown(text)} can be ${reading} or ${other}; write it without a sign for thousands`;
+  const why = `${shown(text)} is ambiguous (${reading} or ${other}); remove the thousands separator`;
   return { ok: false, why };
 }
 
 function readNumber(text: string): ReadCell {
   const number = plainNumber(text) ?? plainNumber(text, ".");
   return number === undefined
-    ? { ok: false, why: `${shown(text)} is no number` }
+    ? { ok: false, why: `${shown(text)} is not a number` }
     : is(Number(number));
 }
 

@@ -66,12 +66,12 @@ export function compilerDiagnostics({
   });
 }
 
-function textPlace({ path, region }: Place, texts: ReadonlyMap<string, string>): TextPlace {
+function textPlace({ path, region }: FileRegion, texts: ReadonlyMap<string, string>): TextPlace {
   const { start, end } = region;
   return { path, ...positionAt(texts.get(path) ?? "", start), start, end };
 }
 
-type Place = { readonly path: string; readonly region: Region };
+type FileRegion = { readonly path: string; readonly region: Region };
 
 /** Renders problems and fault as the command line prints them; empty when there are none. */
 export function problemsText(found: Found, questionPath: string): string {
@@ -83,7 +83,7 @@ export function problemsText(found: Found, questionPath: string): string {
   return rendered.join("\n");
 }
 
-function placeOf(at: Fault["at"], { path, text }: Source): Place | undefined {
+function placeOf(at: Fault["at"], { path, text }: Source): FileRegion | undefined {
   switch (at.tag) {
     case "source":
       return at.place;

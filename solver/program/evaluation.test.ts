@@ -14,11 +14,13 @@ test("packages of the library have their hosts", () => {
 
 test("an external of the program's own is a fault of the sources", () => {
   const text = "package A\nexternal def ask(n: Int) -> Int\nx = ask(1)";
-  expect(() => xOf(text)).toThrow("There is no host here for A::ask.");
+  expect(() => xOf(text)).toThrow("No host implementation is available for A::ask.");
 });
 
 test("so is one of another type than its host", () => {
   const text =
     "package Bosatsu/Lazy\nexternal struct Lazy[a]\nexternal def lazy(n: Int) -> Int\nx = 1";
-  expect(() => xOf(text)).toThrow("The host has another type for Bosatsu/Lazy::lazy.");
+  expect(() => xOf(text)).toThrow(
+    "The host implementation has a different type for Bosatsu/Lazy::lazy.",
+  );
 });

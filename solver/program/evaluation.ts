@@ -17,8 +17,10 @@ export function evaluationOf(
   // Discard traces: an engine runs the same code many times.
   const externals = new Map([...libraryExternals(() => {}), ...ioExternals]);
   const missing = missingExternals(packages, externals);
-  if (missing.length > 0) throw sourcesFault(`There is no host here for ${missing.join(", ")}.`);
+  if (missing.length > 0)
+    throw sourcesFault(`No host implementation is available for ${missing.join(", ")}.`);
   const unfit = unfitExternals(packages);
-  if (unfit.length > 0) throw sourcesFault(`The host has another type for ${unfit.join(", ")}.`);
+  if (unfit.length > 0)
+    throw sourcesFault(`The host implementation has a different type for ${unfit.join(", ")}.`);
   return evaluate(packages, externals, limits);
 }

@@ -16,7 +16,7 @@ export function faultText(
       return lines([message]);
     case "question":
       return lines([
-        `${questionPath}: at ${at.pointer === "" ? "the top" : at.pointer}: ${message}.`,
+        `${questionPath}: at ${at.pointer === "" ? "the top level" : at.pointer}: ${message}.`,
       ]);
     case "question text":
       return lines([`${questionPath}:${at.line}:${at.column}: ${message}.`]);

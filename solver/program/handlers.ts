@@ -27,7 +27,7 @@ export function findHandlers(
       throw sourceFault(
         exported.place,
         `Both ${other.exported.package.resolved.name} and ${exported.package.resolved.name} export a handler \`${exported.name}\`.`,
-        "Operations name handlers without their package, so each name can belong to one only.",
+        "Operations refer to handlers without a package name. Rename one of them.",
       );
     }
     const run = evaluation.value(exported.package.resolved.name, exported.global);

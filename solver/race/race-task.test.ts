@@ -33,7 +33,7 @@ const race = (...args: readonly string[]) => {
 test("a rule that is broken: exit 1, the counts and the clearest order; the same counts later: exit 0", () => {
   const broken = race("last-ticket.sql", "--result", "race.json");
   expect(broken).toMatchObject({ status: 1, stderr: "" });
-  expect(broken.stdout).toContain("read committed   BROKEN in 22 of 24 orders");
+  expect(broken.stdout).toContain("read committed   BROKEN in 22 of 24 interleavings");
   expect(broken.stdout).toContain("   → stock 1\n2");
   expect(race("last-ticket.sql", "--expect", "race.json")).toMatchObject({ status: 0, stderr: "" });
 });

@@ -124,6 +124,6 @@ function readRace(
   try {
     return { ok: true, race: decodeRace(source.text) };
   } catch {
-    return { ok: false, fault: `${path}: it is not a result of yichus race.` };
+    return { ok: false, fault: `${path}: not a yichus race result.` };
   }
 }

@@ -6,7 +6,7 @@ import type { RaceFile } from "./file/race-file.ts";
 import { RaceProblem } from "./problem.ts";
 import { type Judge, raceLevel } from "./race-level.ts";
 import { writeRace } from "./result/write-race.ts";
-import { inDatabase, isFromServer, lineOf, type Place } from "./run/session.ts";
+import { type DatabaseAddress, inDatabase, isFromServer, lineOf } from "./run/session.ts";
 import { openWorld, type World } from "./run/world.ts";
 import { serialJudge, serialRule } from "./serial.ts";
 
@@ -25,7 +25,7 @@ export function raceFile(host: string, file: RaceFile, options: FileOptions): Pr
 }
 
 async function raceIn(
-  place: Place,
+  place: DatabaseAddress,
   file: RaceFile,
   { source, levels, runsMax, isEach = false, onRun = () => undefined }: FileOptions,
 ): Promise<Race> {
@@ -56,7 +56,7 @@ async function raceIn(
   }
 }
 
-async function setUp(place: Place, { setup, transactions }: RaceFile): Promise<World> {
+async function setUp(place: DatabaseAddress, { setup, transactions }: RaceFile): Promise<World> {
   try {
     return await openWorld(place, { setup: setup.text, sides: transactions.length });
   } catch (error) {
@@ -88,7 +88,7 @@ function judgeOf({ observer }: World, { transactions, rules }: RaceFile): Judge 
         });
       const answer = rows[0]?.[0] ?? null;
       if (answer !== null && typeof answer !== "boolean") {
-        throw new RaceProblem("a rule has to give true or false", line);
+        throw new RaceProblem("a rule must return true or false", line);
       }
       if (answer === false) broken.push(at);
     }

@@ -203,17 +203,17 @@ const faults: readonly (readonly [string, number | undefined, string])[] = [
   [
     `-- transaction a\nselect 1 as n;\nselect /*m*/1;${other}`,
     3,
-    "no column m was read before this (read: n)",
+    "no earlier statement read a column m (columns read: n)",
   ],
   [
     `-- transaction a\ncreate table t (n int);${other}`,
     undefined,
-    "A transaction makes t; move that into the setup.",
+    "A transaction creates t; create it in the setup instead.",
   ],
   [
     `-- transaction a\nselect 1;${other}\n-- rule: r\nselect 5;`,
     6,
-    "a rule has to give true or false",
+    "a rule must return true or false",
   ],
 ];
 

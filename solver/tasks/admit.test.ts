@@ -132,7 +132,7 @@ for (const [size, args, bound] of searched) {
     expect(stdout).toContain(`1 admitted, 0 deferred, ${size} inconclusive.`);
     for (const { id } of together) {
       expect(stdout).toContain(
-        `${id} is inconclusive: ${size} operations have to be searched together, and the search bound is ${bound}.`,
+        `${id} is inconclusive: ${size} operations must be searched together, but the search bound is ${bound}.`,
       );
     }
     expect(operations[0]).toMatchObject({
@@ -174,7 +174,7 @@ test("a queue is made, carried, written anew, and what is left out again and aga
   writeFileSync(join(folder, batchName), "[]");
   await yichus(...carry);
   const { stdout } = await yichus(...carry);
-  expect(stdout).toContain("Left out again and again: big");
+  expect(stdout).toContain("Repeatedly deferred: big");
   expect(ages()).toEqual(["big 3"]);
   const result = readFileSync(join(folder, "admission.json"), "utf8");
   expect(JSON.parse(result)).toMatchObject({ starving: ["big"], operations: [{ age: 2 }] });
@@ -194,7 +194,7 @@ test("a queue that is none, or shares an id with the batch, is refused with its 
   expect(await refusal("{")).toContain("deferred.json:1:2: ");
   expect(await refusal(queue("1"))).toContain("deferred.json: at /operations/0/input: ");
   expect(await refusal(queue('{"source": "A", "target": "B", "amount": 1}'))).toContain(
-    'batch-sample.json: at /0/id: the id "t1" already belongs to a carried operation.',
+    'batch-sample.json: at /0/id: the id "t1" is already used by a carried operation.',
   );
 });
 
@@ -220,7 +220,7 @@ test("a result in which a sum was changed is refuted, and what is no result cann
   writeFileSync(join(folder, "admission.json"), result.replace('"low": "70"', '"low": "80"'));
   expect(await yichus("verify-certificate", "admission.json")).toMatchObject({
     status: 1,
-    stdout: 'Refuted at /keys/0/interval/low: it says "80", and should say "70".\n',
+    stdout: 'Refuted at /keys/0/interval/low: found "80", expected "70".\n',
   });
   expect(await yichus("verify-certificate", batchName)).toMatchObject({ status: 2 });
   expect(await yichus("verify-certificate", "none.json")).toMatchObject({ status: 2 });

@@ -103,7 +103,7 @@ test("what cannot be read is said for each path, with status 2", async () => {
     out: "",
     error: [
       "@/none: no such file or directory.",
-      "@/empty: there is no .bosatsu file in this folder.",
+      "@/empty: this directory contains no .bosatsu files.",
       "",
     ].join("\n"),
     status: 2,

@@ -51,10 +51,10 @@ test("a trace goes to standard error", async () => {
 });
 
 test.for([
-  [["Shap"], "There is no package Shap. Did you mean `Shop`?"],
+  [["Shap"], "Package Shap was not found. Did you mean `Shop`?"],
   [
     ["Shop::sum"],
-    "There is no value sum in Shop. Its values are `total`, `twice`, `traced`, `huge`, `action` and `last`.",
+    "Shop has no value sum. Its values are `total`, `twice`, `traced`, `huge`, `action` and `last`.",
   ],
   [["Yichus/IO"], "Yichus/IO has no values."],
   [["Shop::twice", "--format", "json"], "The value: JSON cannot hold a value of a function."],
@@ -100,7 +100,7 @@ test("an external that no host has", async () => {
   const hostless = "package A\nexternal def ask(n: Int) -> Int\nx = ask(1)\n";
   expect(await run(hostless, "A::x")).toEqual({
     out: "",
-    error: "There is no host here for A::ask.\n",
+    error: "No host implementation is available for A::ask.\n",
     status: 2,
   });
 });
@@ -108,14 +108,14 @@ test("an external that no host has", async () => {
 test("a package that is known by its last part", async () => {
   const deep = "package Deep/Down/Below\nx = 1\n";
   expect((await run(deep, "Below")).error).toBe(
-    "There is no package Below. Did you mean `Deep/Down/Below`?\n",
+    "Package Below was not found. Did you mean `Deep/Down/Below`?\n",
   );
 });
 
 test("names are not listed by the dozen", async () => {
   const names = Array.from({ length: 20 }, (_, at) => `value${at}`);
   const text = `package A\nexport ${names.join(", ")}\n${names.map((it) => `${it} = 1\n`).join("")}`;
-  expect((await run(text, "A::other")).error).toBe("There is no value other in A.\n");
+  expect((await run(text, "A::other")).error).toBe("A has no value other.\n");
 });
 
 test.each([

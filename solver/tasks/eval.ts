@@ -77,7 +77,7 @@ export function writingsOf(
   const missing = missingExternals(needed, externals);
   const refused = (refusal: Refusal): Writings => ({ text: () => refusal, json: () => refusal });
   if (missing.length > 0) {
-    return refused(refuse(`There is no host here for ${missing.join(", ")}.`));
+    return refused(refuse(`No host implementation is available for ${missing.join(", ")}.`));
   }
   // A value is lazy: writing it may reach a limit as well.
   const limited = <Result>(work: () => Result): Result | Refusal => {

@@ -31,7 +31,7 @@ function unknown({ operations }: Admission, id: string, result: string): never {
     id,
     operations.map((each) => each.id),
   );
-  const hint = near.length === 0 ? "" : `; there is ${near.join(", ")}`;
+  const hint = near.length === 0 ? "" : `; similar ids: ${near.join(", ")}`;
   throw new CannotRun(`${result}: there is no operation "${id}"${hint}.`);
 }
 
@@ -44,9 +44,9 @@ function verdictSentences(operation: AdmissionOperation, admission: Admission): 
 /** Reads a full or compact result, or returns an error message. */
 function admissionIn(text: string): Admission | string {
   const read = readPlainJson(text);
-  if (!read.ok) return `this is not JSON: ${read.problem.message}`;
+  if (!read.ok) return `invalid JSON: ${read.problem.message}`;
   const short = compactSchema.safeParse(read.value);
   if (short.success) return expanded(short.data);
   const whole = anyAdmissionSchema.safeParse(read.value);
-  return whole.success ? whole.data : "this is not an admission result";
+  return whole.success ? whole.data : "not an admission result";
 }

@@ -52,7 +52,7 @@ export function findCompiled(
 }
 
 export function unfitText(unfit: readonly string[]): string {
-  return `The host has another type for ${unfit.join(", ")}.`;
+  return `The host implementation has a different type for ${unfit.join(", ")}.`;
 }
 
 /** Renders every problem, except "unused" lints for the requested value and those it needs. */
@@ -76,7 +76,7 @@ function lookUp(name: string, packages: readonly CheckedPackage[]): FoundValue |
   if (found === undefined) {
     const known = packages.map(({ resolved }) => resolved.name);
     const hint = choice("The packages", packageName, known);
-    return refuse(`There is no package ${packageName}. ${hint}`.trimEnd());
+    return refuse(`Package ${packageName} was not found. ${hint}`.trimEnd());
   }
   const values = found.resolved.values.flatMap((value) =>
     value.tag === "value" && value.written !== undefined
@@ -88,7 +88,7 @@ function lookUp(name: string, packages: readonly CheckedPackage[]): FoundValue |
     if (wanted === undefined) return refuse(`${packageName} has no values.`);
     const known = [...new Set(values.map(({ written }) => written))];
     const hint = choice("Its values", wanted, known);
-    return refuse(`There is no value ${wanted} in ${packageName}. ${hint}`.trimEnd());
+    return refuse(`${packageName} has no value ${wanted}. ${hint}`.trimEnd());
   }
   const type = found.valueTypes.get(value.unique);
   if (type === undefined) throw new Error(`${name} was checked without a type`);

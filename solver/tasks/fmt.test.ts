@@ -9,7 +9,7 @@ const files = {
 test("files are written in style, and the ones that changed are named", async () => {
   const done = await yichusOver(files, "fmt", "a.bosatsu", "b.bosatsu");
   expect(done).toEqual({
-    out: "a.bosatsu\n1 of 2 files put in style\n",
+    out: "a.bosatsu\n1 of 2 files formatted\n",
     error: "",
     status: 0,
     written: { "a.bosatsu": "package A\nexport x\nx = 1\n" },

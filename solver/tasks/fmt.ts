@@ -29,10 +29,10 @@ export function formatSources({ paths, check }: Options, world: World): 0 | 1 | 
   for (const { path } of changed) out(`${path}\n`);
   const all = counted(reading.sources.length, "file");
   if (check) {
-    out(`${changed.length} of ${all} to be put in style\n`);
+    out(`${changed.length} of ${all} to be formatted\n`);
     return changed.length === 0 ? 0 : 1;
   }
   write(changed);
-  out(`${changed.length} of ${all} put in style\n`);
+  out(`${changed.length} of ${all} formatted\n`);
   return 0;
 }

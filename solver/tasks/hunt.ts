@@ -29,7 +29,8 @@ export function huntDrift({ paths, runs, seed, batch }: Options, world: World): 
 
 function linesOf({ tried, ran, skipped, found }: Hunted, seed: number): readonly string[] {
   const left = skipped.length === 0 ? [] : [`Skipped: ${skipped.join(", ")}.`];
-  const counted = `${tried} batches tried with seed ${seed}, ${ran} of them ran something`;
-  if (found === undefined) return [...left, `No drift in ${counted}. That proves nothing.`];
+  const counted = `${tried} batches tried with seed ${seed}, ${ran} of which ran a handler`;
+  if (found === undefined)
+    return [...left, `No drift found in ${counted}. This does not prove there is none.`];
   return [...left, `${counted}.`, driftSentence(found.drift)];
 }

@@ -38,7 +38,7 @@ test("a violation: exit 1, told step by step, and the same bytes as a program ge
   const { status, stdout, stderr } = await interleave("apart.json", "--result", "r.json");
   expect({ status, stderr }).toEqual({ status: 1, stderr: "" });
   expect(stdout).toContain("VIOLATED  always at the end: no withdrawal is lost (broken by 4 of 6)");
-  expect(stdout).toContain("2. ben, interrupting ana, reads balance: 100.");
+  expect(stdout).toContain("2. ben, preempting ana, reads balance: 100.");
   const answered = await ask({
     sources: names.map((path) => ({ path, text: read(path) })),
     scenario: { path: "apart.json", text: read("apart.json") },
@@ -70,7 +70,7 @@ test.each([
 test("all properties hold: exit 0, with what was explored", async () => {
   const { status, stdout } = await interleave("at-once.json");
   expect(status).toBe(0);
-  expect(stdout).toContain("They stand for all 2 interleavings.");
+  expect(stdout).toContain("They cover all 2 interleavings.");
 });
 
 test("a result can be replayed, and a list of ids", async () => {
@@ -90,7 +90,7 @@ test("a bound that is reached: exit 1, and nothing unknown is called known", asy
   expect(stdout).toContain(
     "unknown   always at the end: no withdrawal is lost (search bound exhausted)",
   );
-  expect(stdout).toContain("The bound stopped it");
+  expect(stdout).toContain("The search stopped at --bound");
 });
 
 test.each<readonly [readonly string[], string]>([

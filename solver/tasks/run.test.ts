@@ -133,11 +133,9 @@ test("of a status the low eight bits count", async () => {
 });
 
 test("what is no program is refused", async () => {
-  const error = "Programs::number is not a program: its type is not Main of Bosatsu/Prog.\n";
+  const error = "Programs::number is not a program: its type must be Main from Bosatsu/Prog.\n";
   expect(await run("number")).toEqual({ stdout: "", stderr: "", error, status: 2 });
-  expect((await run("hallo")).error).toBe(
-    "There is no value hallo in Programs. Did you mean `hello`?\n",
-  );
+  expect((await run("hallo")).error).toBe("Programs has no value hallo. Did you mean `hello`?\n");
 });
 
 test("as a process: the streams are the process's own", async () => {

@@ -49,17 +49,18 @@ function runMain(
 ): Ran {
   const label = `${resolved.name}::${name}`;
   if (type.tag !== "constant" || type.package !== "Bosatsu/Prog" || type.name !== "Main") {
-    return refuse(`${label} is not a program: its type is not Main of Bosatsu/Prog.`);
+    return refuse(`${label} is not a program: its type must be Main from Bosatsu/Prog.`);
   }
   const needed = neededBy(packages, resolved.name);
   const externals = libraryExternals((line) => error(`${line}\n`));
   const missing = missingExternals(needed, externals);
-  if (missing.length > 0) return refuse(`There is no host here for ${missing.join(", ")}.`);
+  if (missing.length > 0)
+    return refuse(`No host implementation is available for ${missing.join(", ")}.`);
   const evaluation = evaluate(needed, externals);
   const main = dataOf(evaluation.value(resolved.name, name));
   const program = evaluation.call(asFn(fieldOf(main, 1)), listOf(words));
   const outcome = runProg(program, streams, evaluation.call);
-  if (!outcome.ok) return refuse(`${label} ended with an error that nothing caught.`);
+  if (!outcome.ok) return refuse(`${label} failed with an uncaught error.`);
   return { ok: true, status: exitStatus(outcome.value) };
 }
 

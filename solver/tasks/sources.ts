@@ -36,7 +36,7 @@ function filesAt(files: Files, path: string): Found {
   if (kind === "file") return { ok: true, paths: [path] };
   const paths = filesUnder(path, ending, files);
   if (paths.length > 0) return { ok: true, paths };
-  return { ok: false, fault: `${path}: there is no ${ending} file in this folder.` };
+  return { ok: false, fault: `${path}: this directory contains no ${ending} files.` };
 }
 
 export type ReadText =

@@ -65,7 +65,7 @@ function placeText(
     `${path}:${positionAt(texts.get(path) ?? "", region.start).line}`;
   const own = lineOf(made);
   if (isWhole || listed === undefined || lineOf(listed) === own) return own;
-  return `${lineOf(listed)}, made at ${own}`;
+  return `${lineOf(listed)}, created at ${own}`;
 }
 
 function counts(passed: number, failed: number): string {

@@ -141,7 +141,7 @@ test("lints fail the run unless --warn is given", async () => {
 test("no tests at all: status 2, since nothing was found out", async () => {
   const { error, status } = await run({ "plain.bosatsu": plain });
   expect({ error, status }).toEqual({
-    error: "There are no tests: no package has a value of type Test or ProgTest.\n",
+    error: "No tests found: no package has a value of type Test or ProgTest.\n",
     status: 2,
   });
 });
@@ -193,7 +193,7 @@ test = Assertion(True, "fine")
 `;
   expect(await run({ "int64.bosatsu": int64 }, "--warn")).toMatchObject({
     out: "",
-    error: "The host has another type for Bosatsu/Num/Int64::int64_to_Int.\n",
+    error: "The host implementation has a different type for Bosatsu/Num/Int64::int64_to_Int.\n",
     status: 2,
   });
 });
@@ -263,8 +263,8 @@ test = TestSuite("all", [
 Often: 0 passed, 8 failed, 600 ms
   all: 0 passed, 8 failed
     failed: once (often.bosatsu:9)
-    failed: 1 is 2 (often.bosatsu:10, made at often.bosatsu:4)
-    failed: once (often.bosatsu:11, made at often.bosatsu:5)
+    failed: 1 is 2 (often.bosatsu:10, created at often.bosatsu:4)
+    failed: once (often.bosatsu:11, created at often.bosatsu:5)
     failed: alone (often.bosatsu:7)
     failed: again 1 (often.bosatsu:15) (3 times)
     failed: handed on (often.bosatsu:5)

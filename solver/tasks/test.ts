@@ -107,7 +107,7 @@ function statusOf(outcomes: readonly TestedPackage[], error: World["error"]): 0 
   const tested = testedOf(outcomes);
   if (faults.length > 0) return 2;
   if (tested.length > 0) return tested.some(({ failed }) => failed > 0) ? 1 : 0;
-  error("There are no tests: no package has a value of type Test or ProgTest.\n");
+  error("No tests found: no package has a value of type Test or ProgTest.\n");
   return 2;
 }
 

@@ -113,7 +113,7 @@ describe.each(programs)("%s, installed from its package into an empty folder", (
     expect(spawnSync(bin, ["--unheard-of"]).status).toBe(2);
     const page = readFileSync(path.join(home(), "man", `${program}.1`), "utf8");
     expect(page).toContain(".SH NAME");
-    expect(page).toMatch(/Exit status/);
+    expect(page).toMatch(/Exit (?:codes|status)/);
     expect(existsSync(path.join(home(), "LICENSE"))).toBe(true);
   });
 
@@ -168,7 +168,7 @@ test("the race of the README of yichus is found in a shop, and gone with the loc
   };
   expect(tested("")).toEqual({
     status: 1,
-    stdout: expect.stringContaining("22 of 24 orders of ana and ben go wrong at read committed"),
+    stdout: expect.stringContaining("22 of 24 interleavings of ana and ben fail at read committed"),
   });
   expect(tested("for update")).toMatchObject({ status: 0 });
 });

@@ -90,7 +90,7 @@ describe("the things to try behave as told", () => {
     const room = ([, low = 0, high = 0]: readonly number[]) => low + 200 - high;
     expect(room(await bandOf("D"))).toBeLessThan(room(cool.band));
     const reason = results().locator(".why p", { hasText: "credit-cap (D at most 200)" }).first();
-    expect(await reason.textContent()).toMatch(/of it held by t\d+/);
+    expect(await reason.textContent()).toMatch(/is reserved by t\d+/);
   });
 
   test("a search that is too large is inconclusive, by word, shape and colour", async () => {

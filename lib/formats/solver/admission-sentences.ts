@@ -38,12 +38,12 @@ export function sentencesOf(
         ),
         ...rangeSentence(operation),
         ...(operation.fitsAfterWrite === true
-          ? [`${operation.id} would fit alone once this write is made.`]
+          ? [`${operation.id} would fit on its own after this write.`]
           : []),
       ];
     case "refused":
       return [
-        `${operation.id} is refused whatever the balances are: it has to have ${operation.rule}.`,
+        `${operation.id} is refused regardless of balances: it fails the requirement "${operation.rule}".`,
       ];
     case "inconclusive":
       return [`${operation.id} is inconclusive: ${becauseOf(operation, admission)}.`];
@@ -55,12 +55,11 @@ function boundSentences(id: string, why: BoundWhy): readonly string[] {
   const isFloor = heldBy.side === "debits";
   const rule = `${bound} (${key} ${isFloor ? "at least" : "at most"} ${limit})`;
   const direction = isFloor ? "takes" : "adds";
-  const held = heldBy.upTo === 0 ? "" : `, ${heldBy.total} of it held by ${holderNames(heldBy)}`;
-  const whole = isFloor
-    ? `${subtract(initial, limit)} can be taken`
-    : `${subtract(limit, initial)} can be added`;
+  const whole = isFloor ? subtract(initial, limit) : subtract(limit, initial);
+  const reserved = `${heldBy.total} of ${whole} is reserved by ${holderNames(heldBy)}`;
+  const held = heldBy.upTo === 0 ? "" : ` (${reserved})`;
   return [
-    `${id} is turned away by ${rule}: it ${direction} ${need}, and ${whole}${held}, which leaves ${headroom}: ${shortfall} short.`,
+    `${id} is deferred by ${rule}: it ${direction} ${need}, but the headroom is ${headroom}${held}, so it is ${shortfall} short.`,
     ...smallestSentence(why),
     ...repairSentence(id, why),
     `It would fit ${changeNeeded(why)}${smallerChange(why)}.`,
@@ -70,7 +69,9 @@ function boundSentences(id: string, why: BoundWhy): readonly string[] {
 function smallestSentence({ smallest, heldBy }: BoundWhy): readonly string[] {
   if (smallest.count === 0) return ["It would not fit even if nothing else were admitted."];
   if (smallest.count === heldBy.upTo) return [];
-  return [`${holderNames({ ...smallest, upTo: smallest.count })} alone already leave too little.`];
+  return [
+    `${holderNames({ ...smallest, upTo: smallest.count })} alone ${smallest.count === 1 ? "leaves" : "leave"} too little.`,
+  ];
 }
 
 function repairSentence(id: string, { repair }: BoundWhy): readonly string[] {
@@ -96,17 +97,19 @@ function propertySentences(
   { property, with: others, smallest, repair }: PropertyWhy,
 ): readonly string[] {
   const broken =
-    others.length === 0 ? "alone it breaks it" : `no order of it with ${listed(others)} keeps it`;
+    others.length === 0
+      ? "it violates the property on its own"
+      : `every order with ${listed(others)} violates the property`;
   const few = smallest?.count ?? others.length;
-  const already = few === 0 ? "Alone it breaks it already." : "";
+  const already = few === 0 ? "It violates the property even on its own." : "";
   const fewer =
-    few === 0 ? already : `With ${listed(smallest?.ids ?? [])} alone there is none already.`;
+    few === 0 ? already : `There is no safe order even with only ${listed(smallest?.ids ?? [])}.`;
   return [
-    `${id} is turned away by ${property}: ${broken}.`,
+    `${id} is deferred by ${property}: ${broken}.`,
     ...(few < others.length ? [fewer] : []),
     ...(repair == null || repair.count === 0
       ? []
-      : [`Without ${listed(repair.ids ?? [])}, ${id} would have an order.`]),
+      : [`Without ${listed(repair.ids ?? [])}, ${id} would have a safe order.`]),
   ];
 }
 
@@ -124,7 +127,7 @@ function rangeSentence({
     ends === undefined
       ? `only if it ${change.verb} nothing`
       : `only if it ${change.verb} ${listed(ends)}`;
-  const rest = range.given === "the batch" ? "" : ", the other admitted ones staying";
+  const rest = range.given === "the batch" ? "" : ", given the other admitted operations";
   const whole = ends?.length === 0 ? `however much it ${change.verb}` : said;
   return [`${id} is admitted ${whole}${where}${rest}.`];
 }
@@ -171,7 +174,7 @@ export function independenceSentences({ keys }: Pick<AdmissionInParts, "keys">):
       ...(initialAtMost === null ? [] : [`at most ${initialAtMost}`]),
     ];
     const start = `starts with ${listed(ends)}; it starts with ${initial}`;
-    return `The whole batch keeps ${key}'s bounds in every order only if ${key} ${start}.`;
+    return `The whole batch stays within ${key}'s bounds in every order only if ${key} ${start}.`;
   });
 }
 
@@ -198,17 +201,17 @@ function becauseOf(
 ): string {
   switch (reason) {
     case "unclassified write":
-      return `the handler ${about.operation} can write the state, but the specification has no row for it, so nothing about that state is decided`;
+      return `the handler ${about.operation} can write the state, but the specification has no row for it, so no operation on that state can be decided`;
     case "no implementing write":
       return `the specification has rows for ${about.operation}, but its handler writes nothing`;
     case "unknown key":
       return `there is no key ${listed(about.keys ?? [])}${nearOf(about.near)}`;
     case "search bound exhausted":
-      return `${about.size} operations have to be searched together, and the search bound is ${about.bound}`;
+      return `${about.size} operations must be searched together, but the search bound is ${about.bound}`;
     case "model drift":
-      return replay.drift === null ? reason : "the handlers do other than the specification says";
+      return replay.drift === null ? reason : "the handlers do not match the specification";
     default:
-      return `the ${reason} on ${about.key}, before anything has run`;
+      return `the ${reason} on ${about.key}, before any operation runs`;
   }
 }
 
@@ -224,8 +227,8 @@ export function replaySentence({ status, orders, steps, subsets, drift }: Admiss
   const parts =
     subsets.groups === 0
       ? ""
-      : `, and ${subsets.groups} of ${subsets.of} groups from all their subsets with ${subsets.steps} steps`;
-  return `Replayed through the handlers: ${whole}${parts}; every balance was as declared.`;
+      : `, and ${subsets.groups} of ${subsets.of} groups over all subsets with ${subsets.steps} steps`;
+  return `Replayed through the handlers: ${whole}${parts}; every balance matched the specification.`;
 }
 
 export function driftSentence(drift: Drift): string {
@@ -235,7 +238,7 @@ export function driftSentence(drift: Drift): string {
   const ran = `at step ${step} of the ${order} order, ${id} (${operation})`;
   const during = order === "refused" ? refused : ran;
   const where = id === null ? "before the first operation" : during;
-  return `Model drift ${where}: ${key} ${balance("should be", expected, "should not exist")} and ${balance("is", got, "is gone")}.${at}`;
+  return `Model drift ${where}: ${key} ${balance("should be", expected, "should not exist")} and ${balance("is", got, "is missing")}.${at}`;
 }
 
 function balance(verb: string, value: string | null, none: string): string {

@@ -36,20 +36,20 @@ describe("refusals", () => {
     ["[3]", "wrong type /0: expected an object with id, operation and input, found a number"],
     [
       `[${transfer("a")}, ${transfer("b")}, ${transfer("a")}]`,
-      'duplicate id /2/id: the id "a" already belongs to operation 0',
+      'duplicate id /2/id: the id "a" is already used by operation 0',
     ],
     ['[{"id": "a", "input": {}}]', "missing field /0/operation: the operation has no operation"],
     [
       '[{"id": "a", "operation": {}, "input": {}}]',
-      "wrong type /0/operation: expected a string that is not empty, found an object",
+      "wrong type /0/operation: expected a non-empty string, found an object",
     ],
     [
       '[{"id": "", "operation": "pay", "input": {}}]',
-      "wrong type /0/id: expected a string that is not empty, found an empty string",
+      "wrong type /0/id: expected a non-empty string, found an empty string",
     ],
     [
       '[{"id": "a", "operation": "pay", "input": {}, "a/b~c": 1}]',
-      'unknown field /0/a~1b~0c: an operation has id, operation and input, but no "a/b~c"',
+      'unknown field /0/a~1b~0c: unknown field "a/b~c"; an operation has id, operation and input',
     ],
   ] as const;
   for (const [text, expected] of rows) {

@@ -89,7 +89,7 @@ function operationDecoder(
       first.set(decoded.id, index);
       return decoded;
     }
-    const message = `the id ${inMessage(decoded.id)} already belongs to operation ${earlier}`;
+    const message = `the id ${inMessage(decoded.id)} is already used by operation ${earlier}`;
     return problem("duplicate id", `${pointer}/${index}/id`, message);
   };
 }
@@ -103,7 +103,7 @@ function decodeOperation(item: ExactJson, pointer: string): BatchOperation | Bat
   }
   for (const key of item.keys()) {
     if (key === "id" || key === "operation" || key === "input") continue;
-    const message = `an operation has id, operation and input, but no ${inMessage(key)}`;
+    const message = `unknown field ${inMessage(key)}; an operation has id, operation and input`;
     return problem("unknown field", `${pointer}/${escapeToken(key)}`, message);
   }
   const id = item.get("id");
@@ -124,7 +124,7 @@ function isName(value: ExactJson): value is string {
 
 function notAName(pointer: string, value: ExactJson): BatchProblem {
   const found = value === "" ? "an empty string" : nameOf(value);
-  return problem("wrong type", pointer, `expected a string that is not empty, found ${found}`);
+  return problem("wrong type", pointer, `expected a non-empty string, found ${found}`);
 }
 
 /** Names the kind of a JSON value for a message. */

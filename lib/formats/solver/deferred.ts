@@ -64,7 +64,7 @@ export function decodeDeferred(text: string): DecodedDeferred {
   }
   const fields = found === schema ? ["schema", "operations"] : ["schema", "state", "operations"];
   const extra = [...file.keys()].find((key) => !fields.includes(key));
-  if (extra !== undefined) return refuse("", `the file has no field ${JSON.stringify(extra)}`);
+  if (extra !== undefined) return refuse("", `unknown field ${JSON.stringify(extra)}`);
   const decoded = decodeItems(file.get("operations") ?? []);
   if (!decoded.ok || found === schema) return decoded;
   const state = queueStateIn(file.get("state"));
@@ -86,7 +86,10 @@ function decodeItems(items: ExactJson): DecodedDeferred {
   for (const [at, item] of (isJsonArray(items) ? items : []).entries()) {
     const age = item instanceof Map ? item.get("age") : undefined;
     if (!(item instanceof Map) || typeof age !== "bigint" || age < 1n || age > 1_000_000_000n) {
-      return refuse(`/operations/${at}/age`, "expected the number of batches that left it out");
+      return refuse(
+        `/operations/${at}/age`,
+        "expected the number of batches that deferred the operation",
+      );
     }
     ages.push(Number(age));
     operations.push(new Map([...item].filter(([key]) => key !== "age")));

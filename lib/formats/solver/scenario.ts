@@ -54,7 +54,10 @@ export function decodeScenario(text: string): DecodedScenario {
   for (const key of json.keys()) {
     if (!fields.includes(key)) {
       const pointer = `/${escapeToken(key)}`;
-      return refuse(pointer, `a scenario has ${fields.join(", ")}, but no ${JSON.stringify(key)}`);
+      return refuse(
+        pointer,
+        `unknown field ${JSON.stringify(key)}; a scenario has ${fields.join(", ")}`,
+      );
     }
   }
   if (json.get("schema") !== "yichus.scenario/1") {
@@ -63,7 +66,8 @@ export function decodeScenario(text: string): DecodedScenario {
   const operations = decodeOperations(json.get("operations") ?? null, "/operations");
   if (!operations.ok) return { ok: false, problem: operations.problem };
   const initial = json.get("initial") ?? new Map();
-  if (!(initial instanceof Map)) return refuse("/initial", "expected an object of cells by name");
+  if (!(initial instanceof Map))
+    return refuse("/initial", "expected an object that maps cell names to values");
   const properties = namesIn(json.get("properties"));
   if (properties === "no names") return refuse("/properties", "expected an array of names");
   return { ok: true, scenario: { operations: operations.operations, initial, properties } };

@@ -1,14 +1,16 @@
 import * as z from "zod/mini";
 
 /** A domain integer of any size. */
-export const integer = z.string().check(z.regex(/^(0|-?[1-9]\d*)$/, "an integer as decimal text"));
+export const integer = z
+  .string()
+  .check(z.regex(/^(0|-?[1-9]\d*)$/, "an integer as a decimal string"));
 
 export const count = z.int().check(z.nonnegative());
 
 /** A count of any size, as decimal text. */
 export const bigCount = z
   .string()
-  .check(z.regex(/^(0|[1-9]\d*)$/, "a whole number as decimal text"));
+  .check(z.regex(/^(0|[1-9]\d*)$/, "a non-negative integer as a decimal string"));
 
 /** An input file and its digest. */
 export const file = z.strictObject({

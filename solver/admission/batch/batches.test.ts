@@ -42,16 +42,16 @@ test.each(forms)("%s", async (_, text) => {
 test.each([
   [
     "date,note\n2026-05-01,rent\n",
-    "batch: row 1: this looks like CSV, but no row names the fields",
+    "batch: row 1: the file looks like CSV, but no header row matches the fields",
   ],
-  ["source,target,amount\nA,B,3x\n", 'batch: row 2: column "amount": "3x" is no whole number.'],
+  ["source,target,amount\nA,B,3x\n", 'batch: row 2: column "amount": "3x" is not an integer.'],
   ["source,target,amount\nA,B,\n", "batch: row 2: amount: the field amount of Transfer is missing"],
   ["source,target,amount,colour\nA,B,1,red\n", 'batch: row 1: no operation has a field "colour".'],
   [
     "id,source,target,amount\na,A,B,1\na,A,B,2\n",
-    'batch: row 3: the id "a" already belongs to row 2.',
+    'batch: row 3: the id "a" is already used in row 2.',
   ],
-  ['source,target,amount\nA,"B,1\n', "batch: row 2: a quote is not closed"],
+  ['source,target,amount\nA,"B,1\n', "batch: row 2: unclosed quote"],
   [
     '{"id":"a","operation":"transfer","input":{}}\n{"id":"a"',
     "batch:2:10: expected `,` or `}`, found end of input.",
@@ -73,7 +73,7 @@ test("an amount that is not above 0 is refused by the ledger's own rule, and wai
   if (!answer.ok) throw new Error(answer.printed);
   expect(answer).toMatchObject({ isClean: true, admitted: [] });
   expect(answer.decisions[0]?.reasons).toEqual([
-    "a is refused whatever the balances are: it has to have an amount above 0.",
+    'a is refused regardless of balances: it fails the requirement "an amount above 0".',
   ]);
   expect(JSON.parse(answer.waiting ?? "").operations).toMatchObject([{ id: "c" }]);
   expect(certify(answer.document)).toMatchObject({ ok: true });

@@ -39,7 +39,7 @@ function readLines(
       const earlier = lineOf.get(operation.id);
       if (earlier !== undefined) {
         throw sourcesFault(
-          `${place}: the id ${JSON.stringify(operation.id)} already belongs to line ${earlier}.`,
+          `${place}: the id ${JSON.stringify(operation.id)} is already used on line ${earlier}.`,
         );
       }
       lineOf.set(operation.id, at + 1);
@@ -52,7 +52,7 @@ function readLines(
     const json = readExactJson(line);
     throw json.ok
       ? sourcesFault(
-          `${place}: at ${problem.pointer.replace("/0", "") || "the top"}: ${problem.message}.`,
+          `${place}: at ${problem.pointer.replace("/0", "") || "the top level"}: ${problem.message}.`,
         )
       : sourcesFault(`${place}:${json.problem.column}: ${json.problem.message}.`);
   }

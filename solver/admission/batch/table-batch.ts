@@ -44,7 +44,7 @@ export function readTableBatch(
       cells[columns.findIndex(({ plain }) => plain === name)]?.trim() ?? "";
     const id = cellOf("id") || `row ${row}`;
     const earlier = rowOf.get(id);
-    if (earlier !== undefined) throw fault(`the id "${id}" already belongs to row ${earlier}`);
+    if (earlier !== undefined) throw fault(`the id "${id}" is already used in row ${earlier}`);
     rowOf.set(id, row);
     const operation = operationOf(cellOf("operation"), inputs, fault);
     const input = inputOf(cells, { columns, struct: inputs.get(operation), types, fault });
@@ -54,7 +54,7 @@ export function readTableBatch(
   });
   if (unclosed !== undefined) {
     throw sourcesFault(
-      `${path}: row ${unclosed}: a quote is not closed, or is in the middle of a cell.`,
+      `${path}: row ${unclosed}: unclosed quote, or a quote inside an unquoted field.`,
     );
   }
   return undefined;
@@ -91,8 +91,8 @@ function notFound(
   const named = found.map((cell) => `"${cell.slice(0, 60)}"`).join(", ");
   const why =
     code === "quote"
-      ? `a quote is not closed, or is in the middle of a cell`
-      : `this looks like CSV, but no row names the fields of an operation; it begins with ${named}`;
+      ? `unclosed quote, or a quote inside an unquoted field`
+      : `the file looks like CSV, but no header row matches the fields of an operation; it starts with ${named}`;
   return sourcesFault(`${path}: row ${row}: ${why}.`, fieldsHint(inputs));
 }
 
@@ -100,7 +100,7 @@ function fieldsHint(inputs: ReadonlyMap<string, Variant>): string {
   const all = Array.from(inputs, ([name, { fields }]) => {
     return `${name} has ${fields.map((field) => field.name).join(", ")}`;
   });
-  return `A batch is an array of JSON, or a table: ${all.join("; ")}.`;
+  return `A batch is a JSON array, or CSV with one column per field: ${all.join("; ")}.`;
 }
 
 function operationOf(
@@ -111,7 +111,10 @@ function operationOf(
   const names = [...inputs.keys()];
   const [only, other] = names;
   if (cell === "" && only !== undefined && other === undefined) return only;
-  if (cell === "") throw fault(`no column says which operation it is: ${names.join(", ")}`);
+  if (cell === "")
+    throw fault(
+      `the operation is missing; add an "operation" column with one of: ${names.join(", ")}`,
+    );
   return names.find((name) => plainName(name) === plainName(cell)) ?? cell;
 }
 

@@ -130,13 +130,13 @@ test.for([
   [
     "a drift",
     edited(escrow, "ledger_handlers.bosatsu", ".add(amount))", ")"),
-    "depart from the specification",
+    "drift from the specification",
   ],
   ["no verdict", edited(escrow, batchName, '"source": "B"', '"source": "Z"'), "t3 is inconclusive"],
   [
     "large numbers",
     edited(escrow, "ledger.bosatsu", '"A": 200', '"A": 3000000000'),
-    "past 32 bits",
+    "32-bit integers",
   ],
 ] as const)("%s: refused in a sentence", ([, files, words]) => {
   expect(() => tlaModule(judged(files), "Admission")).toThrow(words);

@@ -9,19 +9,20 @@ export function refuseUnfit({ question, decision, replay }: Judged): void {
   const { operations, keys } = question;
   if (operations.length > exportMax) {
     throw sourcesFault(
-      `${operations.length} operations are too many for another tool to go through: at most ${exportMax}.`,
+      `${operations.length} operations are too many to export: the limit is ${exportMax}.`,
     );
   }
   if (replay.drift !== undefined) {
     throw sourcesFault(
-      "The handlers depart from the specification, so there is no verdict to compare.",
+      "The handlers drift from the specification, so there is no verdict to compare.",
     );
   }
   const open = operations.find((_, at) => decision.reasons[at] !== undefined);
   if (open !== undefined) {
     const isRefused = decision.reasons[operations.indexOf(open)]?.reason === "refused";
-    const why = isRefused ? "refused by a rule that the other tool lacks" : "inconclusive";
+    const why = isRefused ? "refused by a rule that cannot be exported" : "inconclusive";
     throw sourcesFault(`${open.id} is ${why}, so there is no verdict to compare.`);
   }
-  if (keys.length > 1000) throw sourcesFault(`${keys.length} keys are too many: at most 1000.`);
+  if (keys.length > 1000)
+    throw sourcesFault(`${keys.length} keys are too many to export: the limit is 1000.`);
 }

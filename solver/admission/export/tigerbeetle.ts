@@ -57,7 +57,7 @@ function accountOf(state: KeyState, at: number): Account {
   const floors = limits.flatMap(({ kind, limit }) => (kind === "at_least" ? [limit] : []));
   const caps = limits.flatMap(({ kind, limit }) => (kind === "at_most" ? [limit] : []));
   if (floors.length > 1 || caps.length > 1) {
-    throw sourcesFault(`${key} has more than one bound of a kind.`);
+    throw sourcesFault(`${key} has more than one lower or upper bound.`);
   }
   const [floor] = floors;
   const [cap] = caps;

@@ -111,8 +111,7 @@ function refuseLarge({ question }: Judged): void {
     );
     const most = moved.reduce(add, sizeOf(initial));
     const isLarge = most > max || limits.some(({ limit }) => limit > max || limit < -max);
-    if (isLarge)
-      throw sourcesFault(`The numbers on ${key} go past 32 bits, which TLC does not have.`);
+    if (isLarge) throw sourcesFault(`The numbers on ${key} exceed TLC's 32-bit integers.`);
   }
 }
 

@@ -77,7 +77,7 @@ export function initialBalances({
       if (integerOf(evaluation.call(view.balance, initial, key)) === balance) continue;
       throw sourceFault(
         place,
-        `The view lists another balance of "${key}" than it gives for the key.`,
+        `The view's listing and its lookup return different balances for "${key}".`,
       );
     }
   }
@@ -96,7 +96,7 @@ function keyStates(
     if (unknown === undefined) continue;
     throw sourceFault(
       place,
-      `The bound "${name}" is about "${unknown}", a key that the state does not have.`,
+      `The bound "${name}" refers to the key "${unknown}", which is not in the state.`,
     );
   }
   const ofAll = bounds.filter(({ sum, key }) => sum === undefined && key === undefined);
@@ -138,8 +138,8 @@ function sumStates(
     if (initial.has(name)) {
       throw sourceFault(
         specification.place,
-        `The bound "${name}" of a sum has the same name as a key.`,
-        "The result lists the sum among the keys, so it needs a name of its own.",
+        `The sum bound "${name}" has the same name as a key.`,
+        "Rename the bound: results list sums and keys together.",
       );
     }
     const keys = [...new Set(sum)];
@@ -196,7 +196,7 @@ function propertyOf(
       if (place !== undefined) return place;
       throw sourceFault(
         specification.place,
-        `The property "${name}" reads "${key}", a key that the state does not have.`,
+        `The property "${name}" reads the key "${key}", which is not in the state.`,
       );
     }),
     holds: (balances) => {

@@ -28,17 +28,17 @@ export function findCell(
     throw sourceFault(
       specification.place,
       `The specification names the cell "${specification.cell}", but no package exports a cell of that name.`,
-      "Export the value that holds it from the package of the handlers.",
+      "Export the cell from the handlers' package.",
     );
   }
   if (second !== undefined && second.cell !== first.cell) {
-    throw sourceFault(second.exported.place, `Two cells are called "${specification.cell}".`);
+    throw sourceFault(second.exported.place, `Two cells are named "${specification.cell}".`);
   }
   if (!sameType(first.holds, specification.state)) {
     throw sourceFault(
       first.exported.place,
-      `The cell "${specification.cell}" holds another type than the state of the specification.`,
-      "Both have to be the same type.",
+      `The cell "${specification.cell}" has a different type from the state in the specification.`,
+      "Use the same type for both.",
     );
   }
   return first;

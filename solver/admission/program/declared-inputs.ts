@@ -38,8 +38,8 @@ function checkIn(
     } else if (isOperation(expr) && !applied.has(expr)) {
       throw sourceFault(
         placeIn(checked, expr),
-        "`Operation` is passed on as a function here, which hides what it is applied to.",
-        "Apply it to a name and rows.",
+        "`Operation` is passed as a function here, so its arguments cannot be checked.",
+        "Call it directly with a name and rows.",
       );
     }
   }
@@ -63,8 +63,8 @@ function checkMade(
   if (name === undefined || deltas === undefined || written === undefined) {
     throw sourceFault(
       placeIn(checked, name ?? made),
-      "The name of an operation has to be a literal string where the operation is made.",
-      "Then the input of its rows can be compared with the handler's.",
+      "The name passed to `Operation` must be a string literal.",
+      "The name is needed to check the input type of the rows against the handler.",
     );
   }
   const handler = handlers.get(written);
@@ -80,8 +80,8 @@ function checkMade(
   if (!takes(type, handler.input)) {
     throw sourceFault(
       placeIn(checked, deltas),
-      `The rows of \`${written}\` take another input than its handler does, or one that is not known here.`,
-      "Key and amount have to be functions of the handler's own input type.",
+      `The rows of \`${written}\` have an input type that is unknown or differs from the handler's.`,
+      "The key and the amount must be functions of the handler's input type.",
     );
   }
 }

@@ -59,7 +59,7 @@ export function readRequests(
   const problem = readEach(text, (operation, faultAt) => {
     if (carried !== undefined) operations.push(operation);
     if (waitingIds.has(operation.id)) {
-      const message = `the id ${JSON.stringify(operation.id)} already belongs to a carried operation`;
+      const message = `the id ${JSON.stringify(operation.id)} is already used by a carried operation`;
       fault ??= faultAt("/id", message);
     }
     read(operation, faultAt);

@@ -84,14 +84,14 @@ export function findSpecification(
     throw sourceFault(
       second.place,
       `There are two specifications: ${nameOf(first)} and ${nameOf(second)}.`,
-      "Give the file of one of them.",
+      "Pass only one of the two files.",
     );
   }
   const [state] = argumentsOf(first.type, specPackage, "Spec") ?? [];
   if (state === undefined || !isClosed(state)) {
     throw sourceFault(
       first.place,
-      `The type of the state that ${nameOf(first)} speaks of is left open.`,
+      `The state type of ${nameOf(first)} cannot be inferred.`,
       "Annotate the value, as in `spec: Spec[Dict[String, Int]] = ...`.",
     );
   }
@@ -168,8 +168,8 @@ function refuseRepeats(named: readonly { readonly name: string }[], place: Sourc
     if (seen.has(name)) {
       throw sourceFault(
         place,
-        `Two bounds or properties are called "${name}".`,
-        "Give each a name of its own: a refusal mentions it.",
+        `Two bounds or properties are named "${name}".`,
+        "Rename one: results identify bounds and properties by name.",
       );
     }
     seen.add(name);

@@ -49,8 +49,10 @@ export function* summaryLines(
   }
   if (left <= explainedMax) return;
   const how =
-    result === undefined ? "--result FILE keeps them" : `yichus explain ${result} ID explains one`;
-  yield `\n${left - explainedMax} more are not admitted: ${how}.\n`;
+    result === undefined
+      ? "pass --result FILE to save them"
+      : `run yichus explain ${result} ID to explain one`;
+  yield `\n${left - explainedMax} more were not admitted: ${how}.\n`;
 }
 
 function* sentences(admission: AdmissionInParts): Generator<string> {
@@ -79,9 +81,9 @@ function totals(admission: AdmissionInParts, operations: Iterable<Verdict>): rea
   const { order, price, replay, starving } = admission;
   const lines = [`${countsOf(operations)}.`];
   if (starving !== undefined && starving.length > 0) {
-    lines.push(`Left out again and again: ${starving.join(" ")}`);
+    lines.push(`Repeatedly deferred: ${starving.join(" ")}`);
   }
-  if (order !== "any") lines.push(`Order of the write: ${order.join(" ")}`);
+  if (order !== "any") lines.push(`Write order: ${order.join(" ")}`);
   if (price !== null) {
     const best = ({ size, proof }: { size: number; proof: string }): string =>
       proof === "bound" ? `at most ${size}` : String(size);
@@ -91,7 +93,7 @@ function totals(admission: AdmissionInParts, operations: Iterable<Verdict>): rea
   }
   lines.push(
     admission.handlers === "none"
-      ? "No handler was replayed: the operations are declared as data."
+      ? "No handlers were replayed: the operations come from JSON rules."
       : replaySentence(replay),
   );
   return lines;

@@ -41,7 +41,7 @@ export function columnsOf(
   const fields = structOf(entry, types)?.fields;
   if (fields === undefined) {
     if (heading.length !== 2) {
-      return `a balance is one number here, so there are two columns: the key and its balance; found ${listed(heading)}`;
+      return `expected two columns, the key and its balance; found ${listed(heading)}`;
     }
     const balance = names.indexOf("balance") === 0 ? 0 : 1;
     return { heading, key: 1 - balance, entry: balance };
@@ -55,10 +55,10 @@ export function columnsOf(
   if (first !== undefined) return `there is no column ${first.name} among ${listed(heading)}`;
   const others = heading.flatMap((_, at) => (places.includes(at) ? [] : [at]));
   const [key, other] = others;
-  if (key === undefined) return `no column names the key; found ${listed(heading)}`;
+  if (key === undefined) return `the key column is missing; found ${listed(heading)}`;
   if (other !== undefined) {
     const left = others.map((at) => heading[at] ?? "");
-    return `one column names the key, and ${listed(left)} are left for it`;
+    return `expected one key column; found ${listed(left)}`;
   }
   return { heading, key, entry: places };
 }

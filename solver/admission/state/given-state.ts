@@ -47,8 +47,8 @@ function readState({ path, text }: Source, type: Type, types: ValueTypes): Read 
   if (!isJson) {
     if (entry === undefined) {
       throw sourcesFault(
-        `${path}: this is a table, and the state of this program is not a dictionary with string keys.`,
-        "Give the state as JSON, as `yichus eval PACKAGE::name --format json` writes such a value.",
+        `${path}: the file is a table, but this program's state is not a dictionary with string keys.`,
+        "Pass the state as JSON, in the format that `yichus eval PACKAGE::name --format json` prints.",
       );
     }
     const { state, columns, separator } = readTable({ path, text }, entry, types);
@@ -66,7 +66,7 @@ function readState({ path, text }: Source, type: Type, types: ValueTypes): Read 
   const decoded = valueFromJson(read.value, type, types);
   if (decoded.ok) return { state: decoded.value, form: { tag: "object" } };
   const [problem] = decoded.problems;
-  throw sourcesFault(`${path}: at ${problem?.pointer || "the top"}: ${problem?.message}.`);
+  throw sourcesFault(`${path}: at ${problem?.pointer || "the top level"}: ${problem?.message}.`);
 }
 
 function startAt(program: Program, state: Value, path: string): Start {

@@ -49,20 +49,20 @@ function refuseStale(
   if (waits === undefined) return;
   if (state === undefined) {
     throw sourcesFault(
-      `${queue}: the operations in it wait for a state, and none is given.`,
-      "Give the one that the last write has left with --state.",
+      `${queue}: this queue requires a state, but --state is missing.`,
+      "Pass the state after the previous write with --state.",
     );
   }
   if ("next" in waits && waits.next !== state.sha256) {
     throw sourcesFault(
-      `${state.path} is stale: ${queue} waits for the state that the last write has left, with the SHA-256 ${waits.next}.`,
-      "Give the file that --next-state wrote then.",
+      `${state.path} is stale: ${queue} expects the state after the previous write, with SHA-256 ${waits.next}.`,
+      "Pass the file that --next-state wrote in that run.",
     );
   }
   if ("spent" in waits && waits.spent === state.sha256) {
     throw sourcesFault(
-      `${state.path} is stale: these are the balances from before the last write, which ${queue} remembers.`,
-      "Give the balances as they are after it.",
+      `${state.path} is stale: ${queue} records these balances as the state before the previous write.`,
+      "Pass the balances after that write.",
     );
   }
 }

@@ -26,10 +26,10 @@ export function readTable(
   if (!("heading" in found)) {
     if (found.code !== "heading") throw unreadable(path, found);
     const columns = columnsOf(found.found, entry, types);
-    const why = typeof columns === "string" ? columns : "there is no row that names the columns";
+    const why = typeof columns === "string" ? columns : "the header row is missing";
     throw sourcesFault(
       `${path}: row ${found.row}: ${why}.`,
-      "The first row names the columns, such as `key,balance`.",
+      "The first row must be a header, such as `key,balance`.",
     );
   }
   const { heading, separator } = found;
@@ -81,9 +81,9 @@ function unreadable(path: string, { code, row = 1 }: { code: string; row?: numbe
   return code === "empty"
     ? sourcesFault(
         `${path}: the file is empty.`,
-        "A table begins with a row such as `key,balance`.",
+        "A table must start with a header row, such as `key,balance`.",
       )
-    : sourcesFault(`${path}: row ${row}: a quote is not closed, or is in the middle of a cell.`);
+    : sourcesFault(`${path}: row ${row}: unclosed quote, or a quote inside an unquoted field.`);
 }
 
 /** Reads rows as a database writes them in JSON: objects with a field for each column. */

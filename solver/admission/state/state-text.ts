@@ -36,8 +36,8 @@ export function stateText(state: Value, { type, types, form, path }: Writing): s
   }
   if (entry === undefined) {
     throw sourcesFault(
-      `${path}: the state of this program is not a dictionary with string keys, so it cannot be written as a table.`,
-      "Give the file a name that ends in .json.",
+      `${path}: this program's state is not a dictionary with string keys, so it cannot be written as a table.`,
+      "Use a file name that ends in .json.",
     );
   }
   const columns = "columns" in form ? form.columns : usualColumns(entry, types);

@@ -35,7 +35,7 @@ test("two batches in a row spend no money twice, and a stale state is refused by
   const carried = { path: "queue.json", text: first.waiting ?? "" };
   const again = { sources: ledger, batch: [transfer("b", "A", "B", 150)], carried };
   expect(printedBy(await admit({ ...again, state }))).toContain(
-    "monday.csv is stale: queue.json waits for the state that the last write has left",
+    "monday.csv is stale: queue.json expects the state after the previous write",
   );
   expect(printedBy(await admit(again))).toContain("wait for a state, and none is given");
   state = { path: "tuesday.csv", text: first.nextState ?? "" };
@@ -55,7 +55,7 @@ test("without a file for the next state, the balances from before the write are 
   const { waiting = "" } = await admitted({ sources: ledger, batch, state, carried: empty });
   const carried = { path: "q.json", text: waiting };
   expect(printedBy(await admit({ sources: ledger, batch, state, carried }))).toContain(
-    "s.csv is stale: these are the balances from before the last write, which q.json remembers.",
+    "s.csv is stale: q.json records these balances as the state before the previous write.",
   );
   const after = { path: "s.csv", text: "key,balance\nA,4\nB,1\n" };
   await admitted({ sources: ledger, batch, state: after, carried });
@@ -95,22 +95,22 @@ test.each(forms)("%s", async (_, text) => {
 
 test.each([
   ["", "state: the file is empty."],
-  ["A,200\nB,60\n", "state: row 1: there is no row that names the columns."],
+  ["A,200\nB,60\n", "state: row 1: the header row is missing."],
   ["account,balance\nA,5\nA,6\n", 'state: row 3: the key "A" appears twice.'],
-  ["account,balance\nA,5.5\n", 'state: row 2: column "balance": "5.5" is no whole number.'],
-  ["account,free\nA,NaN\nB,60\n", 'state: row 2: column "free": "NaN" is no whole number.'],
-  ["account,balance\nA,n/a\nB,60\n", 'state: row 2: column "balance": "n/a" is no whole number.'],
+  ["account,balance\nA,5.5\n", 'state: row 2: column "balance": "5.5" is not an integer.'],
+  ["account,free\nA,NaN\nB,60\n", 'state: row 2: column "free": "NaN" is not an integer.'],
+  ["account,balance\nA,n/a\nB,60\n", 'state: row 2: column "balance": "n/a" is not an integer.'],
   ["account,balance\nA,\n", 'state: row 2: the column "balance" is empty.'],
   ["account,balance\n,5\n", 'state: row 2: the column "account" is empty.'],
   [
     'account,balance\nA,"1,000"\n',
-    '"1,000" can be 1000 or 1; write it without a sign for thousands',
+    '"1,000" is ambiguous (1000 or 1); remove the thousands separator',
   ],
   [
     "account,owner,balance\nA,Ann,5\n",
-    'two columns: the key and its balance; found "account", "owner", "balance"',
+    'two columns, the key and its balance; found "account", "owner", "balance"',
   ],
-  ['account,balance\nA,"5\n', "state: row 2: a quote is not closed"],
+  ['account,balance\nA,"5\n', "state: row 2: unclosed quote"],
   ['{"A": 1.5}', "state: at /A: expected a whole number"],
   ['{"A": 1', "state:1:8: expected"],
   ["[1]", "state: at /0: "],

@@ -36,8 +36,8 @@ export function findCells(
     if (cells.some(({ name }) => name === cell.name)) {
       throw sourceFault(
         exported.place,
-        `Two cells are called "${cell.name}".`,
-        "Scenarios and results speak of cells by name: give each its own.",
+        `Two cells are named "${cell.name}".`,
+        "Rename one: scenarios and results identify cells by name.",
       );
     }
     cells.push(sharedCell(cell, exported, types));

@@ -44,8 +44,8 @@ export function findProperties(
       if (properties.some(({ name }) => name === property.name)) {
         throw sourceFault(
           place,
-          `Two properties are called "${property.name}".`,
-          "Results speak of properties by name: give each its own.",
+          `Two properties are named "${property.name}".`,
+          "Rename one: results identify properties by name.",
         );
       }
       properties.push(property);

@@ -226,7 +226,10 @@ function resultOf(
   if (action.tag === "pure") return action.value;
   if (property !== undefined && action.tag !== "read") {
     const found = action.tag === "await" ? "an await" : "a write";
-    throw sourceFault(place, `The property "${property}" does not only read: it has ${found}.`);
+    throw sourceFault(
+      place,
+      `The property "${property}" must be read-only, but it contains ${found}.`,
+    );
   }
   const number = numberOf(all, action.cell, place);
   const cell = all.cells[number];
@@ -248,7 +251,7 @@ function numberOf({ numbers }: Unfolded, cell: SharedCell["cell"], place: Source
   if (number !== undefined) return number;
   throw sourceFault(
     place,
-    `This uses a cell "${cell.name}" that is no top-level value, so nobody else can share it.`,
+    `The cell "${cell.name}" is not a top-level value, so operations cannot share it.`,
     "Define the cell at the top level of a package.",
   );
 }

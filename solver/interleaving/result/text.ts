@@ -43,8 +43,8 @@ function exploredLine(explored: NonNullable<Interleaving["explored"]>): string {
   const looked = `${plural(states, "state")}, ${plural(steps, "step")} of at most ${grouped(bound)}`;
   const stands =
     interleavings === null
-      ? "The bound stopped it: what is unknown above stays unknown."
-      : `They stand for all ${grouped(interleavings)} interleavings.`;
+      ? "The search stopped at --bound; raise it to decide the unknown properties."
+      : `They cover all ${grouped(interleavings)} interleavings.`;
   return `Explored ${looked}. ${stands}\n${reductionLine(reduction)}`;
 }
 
@@ -55,8 +55,8 @@ function reductionLine({
   const apart =
     components === 1
       ? "All operations were explored together"
-      : `Explored in ${components} parts that share no cell and no property`;
-  const equal = symmetric.map((ids) => `${ids.join(", ")} are equal`).join("; ");
+      : `Explored in ${components} independent groups`;
+  const equal = symmetric.map((ids) => `${ids.join(", ")} are symmetric`).join("; ");
   return equal === "" ? `${apart}.` : `${apart}; ${equal}.`;
 }
 
@@ -66,12 +66,12 @@ function replayedLine({ schedule }: Interleaving): string {
 
 function headingOf(interleaving: Interleaving, schedule: InterleavingSchedule): string {
   const { property, preemptions, fewest, steps } = schedule;
-  const few = fewest ? "the fewest that do" : "the fewest that were found";
-  const interruptions = preemptions === 0 ? "no interruption" : plural(preemptions, "interruption");
+  const few = fewest ? "the minimum" : "the fewest found";
+  const interruptions = preemptions === 0 ? "no preemptions" : plural(preemptions, "preemption");
   const ends = interleaving.properties.some(
     ({ name, moment }) => name === property && moment === "end",
   );
-  const moment = ends ? "is not so at the end" : "is broken";
+  const moment = ends ? "fails at the end" : "is broken";
   return `How "${property}" ${moment}: ${plural(steps.length, "step")}, ${interruptions} (${few}).`;
 }
 
@@ -93,7 +93,7 @@ function stepSentence({ operation, reads, writes, preempts, waiting }: Interleav
     ...reads.map(({ cell, value }) => `reads ${cell}: ${valueText(value)}`),
     ...writes.map(({ cell, value }) => `writes ${cell}: ${valueText(value)}`),
   ];
-  const interrupts = preempts === null ? "" : `, interrupting ${preempts},`;
+  const interrupts = preempts === null ? "" : `, preempting ${preempts},`;
   const others =
     waiting.length === 0
       ? ""

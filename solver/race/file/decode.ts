@@ -9,7 +9,7 @@ export function decodeText(octets: Uint8Array): Decoded {
   try {
     return { ok: true, text: new TextDecoder(encoding, { fatal: true }).decode(octets) };
   } catch {
-    return { ok: false, why: `it is no ${encoding.toUpperCase()} text; save it as UTF-8` };
+    return { ok: false, why: `it is not valid ${encoding.toUpperCase()}; save it as UTF-8` };
   }
 }
 

@@ -74,21 +74,16 @@ test.for(spellings)("a file with %s is the same race", ([, octets]) => {
 
 /** What is changed, and what is said: the line first. */
 const faults: readonly (readonly [string, string | RegExp, string, string])[] = [
-  ["nothing", /[\s\S]*/, "", "1: there is no transaction; a race needs two"],
-  [
-    "one transaction",
-    /-- transaction ben[\s\S]*?(?=-- rule)/,
-    "",
-    "8: there is one transaction only",
-  ],
+  ["nothing", /[\s\S]*/, "", "1: found no transactions; a race needs at least two"],
+  ["one transaction", /-- transaction ben[\s\S]*?(?=-- rule)/, "", "8: found only one transaction"],
   ["SQL before the setup", "-- setup", "", "3: expected -- setup or -- transaction NAME"],
-  ["two setups", "-- rule: one row", "-- setup", "10: there is a setup already, on line 2"],
+  ["two setups", "-- rule: one row", "-- setup", "10: duplicate setup; the first is on line 2"],
   ["a setup with more words", "-- setup", "-- setup the tables", "2: expected -- setup"],
   [
     "two of one name",
     "transaction ben, retries 2",
     "transaction ana",
-    "8: there is a ana already, on line 4",
+    "8: duplicate name ana; the first is on line 4",
   ],
   [
     "a name of two words",
@@ -104,49 +99,44 @@ const faults: readonly (readonly [string, string | RegExp, string, string])[] = 
     "",
     "8: the transaction ben has no statement",
   ],
-  [
-    "a rule without a name",
-    "-- rule: one row",
-    "-- rule",
-    "10: expected -- rule: WHAT HAS TO HOLD",
-  ],
+  ["a rule without a name", "-- rule: one row", "-- rule", "10: expected -- rule: DESCRIPTION"],
   [
     "a rule without a colon",
     "-- rule: one row",
     "-- rule one row",
-    "10: expected -- rule: WHAT HAS TO HOLD",
+    "10: expected -- rule: DESCRIPTION",
   ],
-  ["rules", "-- rule: one row", "-- rules: one row", "10: expected -- rule: WHAT HAS TO HOLD"],
-  ["a rule of nothing", /select count.*/, "", "10: expected one query that gives true where"],
+  ["rules", "-- rule: one row", "-- rules: one row", "10: expected -- rule: DESCRIPTION"],
+  ["a rule of nothing", /select count.*/, "", "10: expected one query that returns true when"],
   [
     "a rule of two",
     /select count.*/,
     "$& select true;",
-    "11: expected one query that gives true where",
+    "11: expected one query that returns true when",
   ],
   [
     "a reader unknown",
     "count(*) = 1",
     "count(*) = /*clara.id*/1",
-    "11: in a rule, say who read id: /*ana.id*/ or /*ben.id*/",
+    "11: in a rule, name the transaction that read id: /*ana.id*/ or /*ben.id*/",
   ],
   [
     "a reader unsaid",
     "count(*) = 1",
     "count(*) = /*id*/1",
-    "11: in a rule, say who read id: /*ana.id*/ or /*ben.id*/",
+    "11: in a rule, name the transaction that read id: /*ana.id*/ or /*ben.id*/",
   ],
   [
     "what another has read",
     "id = 1;",
     "id = /*ana.id*/1;",
-    "9: a transaction knows only what it read itself, written /*id*/",
+    "9: a transaction can use only values that it read itself; write /*id*/",
   ],
   [
     "a command of psql",
     "select id from t;",
     "\\set x 1",
-    "6: psql's own commands can't be run here",
+    "6: psql meta-commands are not supported",
   ],
 ];
 

@@ -15,7 +15,7 @@ const forms: Readonly<Record<Kind, string>> = {
   race: "-- race: TITLE",
   setup: "-- setup",
   transaction: "-- transaction NAME, or -- transaction NAME, retries 1",
-  rule: "-- rule: WHAT HAS TO HOLD",
+  rule: "-- rule: DESCRIPTION",
 };
 
 const identifier = /^[\p{L}_][\p{L}\p{N}_$-]*$/u;
@@ -31,13 +31,14 @@ export function parseRaceFile(source: string): ParsedFile {
   const rules = of("rule").flatMap((part) => ruleOf(part, transactions, report) ?? []);
   const [race] = of("race");
   const [setup, second] = of("setup");
-  if (second !== undefined) report(second.line, `there is a setup already, on line ${setup?.line}`);
+  if (second !== undefined)
+    report(second.line, `duplicate setup; the first is on line ${setup?.line}`);
   for (const names of [transactions, rules]) refuseTwice(names, report);
   if (problems.length === 0 && transactions.length < 2) {
-    const few = transactions.length === 0 ? "no transaction" : "one transaction only";
+    const few = transactions.length === 0 ? "no transactions" : "only one transaction";
     report(
       parts.at(-1)?.line ?? 1,
-      `there is ${few}; a race needs two, each after ${forms.transaction}`,
+      `found ${few}; a race needs at least two, each after ${forms.transaction}`,
     );
   }
   if (problems.length > 0) {
@@ -64,7 +65,7 @@ function partsOf(source: string, report: Report): readonly Part[] {
     const open = parts.at(-1);
     if (part !== undefined) parts.push(part);
     else if (/^\s*\\\w/.test(text))
-      report(line, "psql's own commands can't be run here; write SQL");
+      report(line, "psql meta-commands are not supported; use plain SQL");
     else if (open !== undefined && open.kind !== "race") open.text += `${text}\n`;
     else if (!/^\s*(--.*)?$/.test(text)) {
       report(line, `expected ${forms.setup} or ${forms.transaction} before the first statement`);
@@ -81,7 +82,7 @@ function markOn(text: string, line: number, report: Report): Part | undefined {
   const told = rest.replace(/\s+/g, " ");
   const part = (known: Kind): Part => ({ kind: known, rest: told, line, text: "" });
   const refuse = (known: Kind): undefined => {
-    report(line, `expected ${forms[known]}; word it otherwise if it is a plain comment`);
+    report(line, `expected ${forms[known]}; if this is an ordinary comment, reword it`);
   };
   switch (kind) {
     case "setup":
@@ -113,16 +114,16 @@ function transactionOf({ rest, line, text }: Part, report: Report): FileTransact
   const [, name = "", retries = "0"] =
     /^(\S*?)(?:(?:\s*,\s*|\s+)retr(?:y|ies)\s+(\d+))?$/i.exec(rest) ?? [];
   if (!identifier.test(name) || Number(retries) > retriesMax) {
-    report(line, `expected ${forms.transaction}; a name is one word`);
+    report(line, `expected ${forms.transaction}; the name must be one word`);
     return undefined;
   }
   const statements = statementsOf(text, line + 1);
-  if (statements.length === 0) report(line, `the transaction ${name} has no statement`);
+  if (statements.length === 0) report(line, `the transaction ${name} has no statements`);
   for (const statement of statements) {
     const named = marksOf(statement.text).find(({ of, isTight }) => of !== undefined && isTight);
     if (named === undefined) continue;
     const own = `/*${named.column}*/`;
-    report(statement.line, `a transaction knows only what it read itself, written ${own}`);
+    report(statement.line, `a transaction can use only values that it read itself; write ${own}`);
   }
   return { name, retries: Number(retries), statements, line };
 }
@@ -134,13 +135,13 @@ function ruleOf(
 ): RaceFile["rules"][number] | undefined {
   const [statement, second] = statementsOf(text, line + 1);
   if (statement === undefined || second !== undefined) {
-    report(second?.line ?? line, "expected one query that gives true where the rule holds");
+    report(second?.line ?? line, "expected one query that returns true when the rule holds");
     return undefined;
   }
   for (const { of, column, isTight } of marksOf(statement.text)) {
     if (!isTight || transactions.some(({ name }) => name === of)) continue;
     const known = transactions.map(({ name }) => `/*${name}.${column}*/`).join(" or ");
-    report(statement.line, `in a rule, say who read ${column}: ${known}`);
+    report(statement.line, `in a rule, name the transaction that read ${column}: ${known}`);
   }
   return { ...statement, name: rest };
 }
@@ -151,6 +152,7 @@ function refuseTwice(
 ): void {
   for (const [at, { name, line }] of named.entries()) {
     const earlier = named.slice(0, at).find((one) => one.name === name);
-    if (earlier !== undefined) report(line, `there is a ${name} already, on line ${earlier.line}`);
+    if (earlier !== undefined)
+      report(line, `duplicate name ${name}; the first is on line ${earlier.line}`);
   }
 }

@@ -63,7 +63,10 @@ function filled(text: string, line: number, read: Read): string {
   return fillMarks(text, ({ column, isTight }) => {
     if (Object.hasOwn(read, column) || !isTight) return read[column];
     const known = Object.keys(read).join(", ") || "none";
-    throw new RaceProblem(`no column ${column} was read before this (read: ${known})`, line);
+    throw new RaceProblem(
+      `no earlier statement read a column ${column} (columns read: ${known})`,
+      line,
+    );
   });
 }
 

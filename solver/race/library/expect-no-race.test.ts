@@ -54,10 +54,10 @@ async function messageOf(race: RaceOfCalls): Promise<string> {
 test("the last ticket is sold twice, and the message shows how", async () => {
   const message = await messageOf({ schema, calls: buyers(), rule: soldOnce });
   expect(message).toMatchInlineSnapshot(`
-    "22 of 24 orders of ana and ben go wrong at read committed
+    "22 of 24 interleavings of ana and ben fail at read committed
       22: "orders for one ticket: expected 2 to be less than or equal to 1" is broken
 
-    The clearest order that breaks "orders for one ticket: expected 2 to be less than or equal to 1" at read committed:
+    The simplest interleaving that breaks "orders for one ticket: expected 2 to be less than or equal to 1" at read committed:
 
        ana                                                  ben
        ───                                                  ───
@@ -82,7 +82,7 @@ test("the last ticket is sold twice, and the message shows how", async () => {
        → INSERT 0 1
     8  commit
 
-    It leaves:
+    Final state:
       orders: id 1, buyer ben, at (varies); id 2, buyer ana, at (varies)
       products: id 1, stock -1
     "
@@ -97,13 +97,13 @@ test("with a lock, it is not", async () => {
 test("a rule can check what the calls returned", async () => {
   const rule: RaceOfCalls["rule"] = (_, { ana, ben }) => !(ana === "bought" && ben === "bought");
   expect(await messageOf({ schema, calls: buyers(), rule })).toContain(
-    "22 of 24 orders of ana and ben go wrong at read committed",
+    "22 of 24 interleavings of ana and ben fail at read committed",
   );
 });
 
 test("without a rule, an order has to be serializable", async () => {
   expect(await messageOf({ schema, calls: buyers() })).toContain(
-    '"it ends as if one had gone after the other" is broken',
+    '"the outcome matches a serial order" is broken',
   );
   expect(await expectNoRace({ schema, calls: buyers("for update") })).toMatchObject({
     orders: "8",
@@ -147,7 +147,7 @@ test("a call that queries the pool inside its transaction waits for itself", asy
     rule: () => true,
   });
   expect(message).toContain(
-    "ana waits for ever for a lock that another connection of ana holds: update products set stock = 1",
+    "ana is blocked forever on a lock held by another connection of ana: update products set stock = 1",
   );
 });
 
@@ -160,7 +160,7 @@ test("a pool that is too small is empty for ever", async () => {
   };
   const race: RaceOfCalls = { schema, calls: { ana: nested, ben: nested }, rule: () => true };
   expect(await messageOf({ ...race, max: 2 })).toContain(
-    "ana waits for a connection: all 2 of the pool are in use",
+    "ana is waiting for a connection: the pool (size 2) is exhausted",
   );
   // The second to ask for another one gets it when the first is done.
   expect(await expectNoRace({ ...race, max: 3 })).toMatchObject({ orders: "4" });

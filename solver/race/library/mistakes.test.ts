@@ -14,34 +14,34 @@ test.each<readonly [string, Partial<RaceOfCalls>, string]>([
   [
     "a call that fails in every order",
     { calls: { ana: take, ben: (pool) => pool.query("update product set stock = 0") } },
-    '"ben" fails in every order, so that it races with nothing: relation "product" does not exist',
+    '"ben" fails in every interleaving, so nothing was tested: relation "product" does not exist',
   ],
   [
     "a call that uses a pool of its own",
     { calls: { ana: take, ben: () => new pg.Pool() } },
-    '"ben" sends no statement to the pool that it is given, so that it races with nothing. Does it use a pool of its own, or is a promise not returned?',
+    '"ben" sent no statements to the pool it was given, so nothing was tested. Check that it uses that pool and returns its promise.',
   ],
   [
     "the same, where the rule is broken by it",
     { calls: { ana: () => "bought", ben: () => "bought" }, rule: () => false },
-    '"ana" sends no statement to the pool that it is given, so that it races with nothing. Does it use a pool of its own, or is a promise not returned?',
+    '"ana" sent no statements to the pool it was given, so nothing was tested. Check that it uses that pool and returns its promise.',
   ],
   [
     "a slip in the schema",
     { schema: `${schema};\n  create tabel orders (buyer text);` },
-    'The schema fails in line 2, "create tabel orders (buyer text);": syntax error at or near "tabel"',
+    'Schema setup failed on line 2, "create tabel orders (buyer text);": syntax error at or near "tabel"',
   ],
   [
     "the path of a schema in place of its text",
     { schema: "schema.sql" },
-    'The schema fails in line 1, "schema.sql": syntax error at or near "schema"',
+    'Schema setup failed on line 1, "schema.sql": syntax error at or near "schema"',
   ],
   [
     "a schema that can't be made at once",
     { schema: "create table t (n int); vacuum t" },
-    "The schema fails: VACUUM cannot run inside a transaction block",
+    "Schema setup failed: VACUUM cannot run inside a transaction block",
   ],
-  ["a single call", { calls: { ana: take } }, "A race needs two calls or more."],
+  ["a single call", { calls: { ana: take } }, "A race needs at least two calls."],
 ])("%s is told", async (_, mistake, message) => {
   const thrown = await expectNoRace({ schema, calls, rule, ...mistake }).catch((error) => error);
   expect(thrown).toBeInstanceOf(Error);
@@ -50,6 +50,6 @@ test.each<readonly [string, Partial<RaceOfCalls>, string]>([
 });
 
 test("a mistake is the end of no other race", async () => {
-  await expect(expectNoRace({ schema: "oops", calls })).rejects.toThrow("The schema fails");
+  await expect(expectNoRace({ schema: "oops", calls })).rejects.toThrow("Schema setup failed");
   expect((await expectNoRace({ schema, calls })).orders).toBe("2");
 });

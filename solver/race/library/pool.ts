@@ -93,7 +93,7 @@ function queryOf([first, ...rest]: readonly unknown[]): {
   readonly callback: Callback | undefined;
 } {
   if (typeof first === "object" && first !== null && "submit" in first) {
-    throw new Error("A race takes whole statements: no cursor, stream or COPY.");
+    throw new Error("Cursors, streams and COPY are not supported in a race.");
   }
   const given = typeof first === "string" ? { text: first } : (first as pg.QueryConfig);
   const config = { types: applicationTypes(), ...given };

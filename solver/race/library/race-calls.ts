@@ -7,7 +7,13 @@ import { RaceProblem } from "../problem.ts";
 import { type Judge, raceLevel } from "../race-level.ts";
 import { withChangedTables } from "../result/changed-tables.ts";
 import { writeRace } from "../result/write-race.ts";
-import { inDatabase, isFromServer, lineOf, type Place, type ServerError } from "../run/session.ts";
+import {
+  type DatabaseAddress,
+  inDatabase,
+  isFromServer,
+  lineOf,
+  type ServerError,
+} from "../run/session.ts";
 import type { Call, Connection } from "../run/side.ts";
 import { openWorld, type World } from "../run/world.ts";
 import { serialJudge, serialRule } from "../serial.ts";
@@ -41,12 +47,12 @@ export async function raceCalls(
   named?: Named,
 ): Promise<RacedCalls> {
   const names = Object.keys(asked.calls);
-  if (names.length < 2) throw new RaceProblem("A race needs two calls or more.");
+  if (names.length < 2) throw new RaceProblem("A race needs at least two calls.");
   return inDatabase(folder, (place) => raceIn(place, { names, named, ...asked }));
 }
 
 async function raceIn(
-  place: Place,
+  place: DatabaseAddress,
   {
     names,
     named,
@@ -107,14 +113,14 @@ async function raceIn(
 }
 
 function schemaFault(schema: string, { message, position }: ServerError): string {
-  if (position === undefined) return `The schema fails: ${message}`;
+  if (position === undefined) return `Schema setup failed: ${message}`;
   const line = lineOf(schema, position);
-  return `The schema fails in line ${line}, "${schema.split("\n")[line - 1]?.trim()}": ${message}`;
+  return `Schema setup failed on line ${line}, "${schema.split("\n")[line - 1]?.trim()}": ${message}`;
 }
 
 /** Runs the setup on an ordinary pool, outside the race. */
 async function withPool(
-  { host, database }: Place,
+  { host, database }: DatabaseAddress,
   work: (pool: pg.Pool) => unknown,
 ): Promise<void> {
   const pool = new pg.Pool({ host, database, user: "postgres", types: applicationTypes() });

@@ -36,14 +36,14 @@ export function watchingCalls(names: readonly string[]): {
     silence: () => {
       const at = seen.findIndex(({ isSilent, isGood }) => isSilent && isGood);
       if (at === -1) return undefined;
-      return `"${names[at]}" sends no statement to the pool that it is given, so that it races with nothing. Does it use a pool of its own, or is a promise not returned?`;
+      return `"${names[at]}" sent no statements to the pool it was given, so nothing was tested. Check that it uses that pool and returns its promise.`;
     },
     failure: () => {
       const at = seen.findIndex(({ isGood, thrown }) => !isGood && thrown !== undefined);
       const error = seen[at]?.thrown?.error;
       if (at === -1) return undefined;
       const said = stripVTControlCharacters(error instanceof Error ? error.message : String(error));
-      return `"${names[at]}" fails in every order, so that it races with nothing: ${said}`;
+      return `"${names[at]}" fails in every interleaving, so nothing was tested: ${said}`;
     },
   };
 }

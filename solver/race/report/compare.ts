@@ -6,7 +6,7 @@ export function differencesFrom(earlier: Race, now: Race): readonly string[] {
     const before = earlier.levels.find((one) => one.level === level.level);
     return before === undefined ? [] : [{ before, level }];
   });
-  if (both.length === 0) return ["the earlier result has none of these levels"];
+  if (both.length === 0) return ["the earlier result has none of these isolation levels"];
   return both.flatMap(({ before, level }) => {
     const [was, is] = [countsOf(earlier, before), countsOf(now, level)];
     return was === is ? [] : [`${level.level}: expected ${was}, found ${is}`];
@@ -21,5 +21,5 @@ function countsOf(race: Race, { orders, broken, outcomes, undecided }: RaceLevel
     const what = rules.map((rule) => `, "${race.rules[rule]?.name}" broken`).join("");
     return `${number}: ${who}${what}`;
   });
-  return `${broken} of ${orders} orders broken (${ends.sort().join("; ")})`;
+  return `${broken} of ${orders} interleavings broken (${ends.sort().join("; ")})`;
 }

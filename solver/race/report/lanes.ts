@@ -59,7 +59,7 @@ function linesOf({ who, statement, answers, waits }: WalkedTurn, whose: number):
   const told = answers
     // Omit an answer that only repeats the statement, such as COMMIT.
     .filter((one) => one.who === whose && !isEcho(statement.text, one.answer))
-    .map(({ answer }) => `${who === whose ? "→" : "goes on →"} ${answerWords(answer)}`);
+    .map(({ answer }) => `${who === whose ? "→" : "resumes →"} ${answerWords(answer)}`);
   if (who !== whose) return told;
   const { begin, text, parameters = [] } = statement;
   const values = parameters.map((value, at) => `$${at + 1} = ${JSON.stringify(value)}`).join(", ");

@@ -1,5 +1,6 @@
 import type { Race, RaceLevel, RaceOutcome } from "@receipts/formats/solver/race.ts";
 import { isBroken, walk } from "@receipts/formats/solver/race-walk.ts";
+import { serialRule } from "../serial.ts";
 import { lanesText } from "./lanes.ts";
 import { refusalWords, rowWords } from "./words.ts";
 
@@ -22,8 +23,8 @@ export function failureText(race: Race, width: number): string {
   const who = race.transactions.join(" and ");
   const head =
     orders === null
-      ? `The orders of ${who} are not decided: ${undecided}`
-      : `${broken} of ${orders} orders of ${who} go wrong at ${level.level}`;
+      ? `The race between ${who} is not decided: ${undecided}`
+      : `${broken} of ${orders} interleavings of ${who} fail at ${level.level}`;
   const ends = outcomes.filter(isBroken).map((outcome) => `  ${outcomeText(race, outcome)}\n`);
   const order = worst === undefined ? "" : `\n${orderText(race, level, worst, width)}`;
   return `${head}\n${ends.join("")}${order}`;
@@ -34,18 +35,20 @@ function levelText(race: Race, { level, orders, broken, undecided, outcomes }: R
   const ends = outcomes.map((outcome) => `    ${outcomeText(race, outcome)}\n`).join("");
   if (orders === null) return `${head}NOT DECIDED: ${undecided}\n${ends}`;
   const verdict =
-    broken === "0" ? `good in all ${orders} orders` : `BROKEN in ${broken} of ${orders} orders`;
+    broken === "0"
+      ? `good in all ${orders} interleavings`
+      : `BROKEN in ${broken} of ${orders} interleavings`;
   return `${head}${verdict}\n${ends}`;
 }
 
 /** Renders an outcome, such as `22: "one ticket is sold once" is broken`. */
 function outcomeText({ transactions, rules }: Race, { orders, broken, ends }: RaceOutcome): string {
-  const rulesBroken = broken.map((rule) => `"${rules[rule]?.name}" is broken`);
+  const rulesBroken = broken.map((rule) => `${ruleLabel(rules[rule])} is broken`);
   const others = ends.flatMap((end, who) => {
     if (end === "ok") return [];
     const name = transactions[who];
-    if (end === "waits") return [`${name} waits for ever`];
-    return [`${name} is ${/^[0-9A-Z]{5}$/.test(end) ? refusalWords(end) : `ended by: ${end}`}`];
+    if (end === "waits") return [`${name} is blocked forever`];
+    return [`${name} ${/^[0-9A-Z]{5}$/.test(end) ? refusalWords(end) : `threw: ${end}`}`];
   });
   const told = [...rulesBroken, ...others].join("; ");
   return `${orders ?? "found"}: ${told === "" ? "all commit, every rule holds" : told}`;
@@ -63,8 +66,13 @@ function orderText(
     const told = rows.map((row) => rowWords(columns, row)).join("; ");
     return `  ${name}: ${told === "" ? "empty" : told}\n`;
   });
-  const what = outcome.broken.map((rule) => `"${race.rules[rule]?.name}"`).join(" and ");
-  const does = what === "" ? "leaves somebody waiting" : `breaks ${what}`;
-  return `The clearest order that ${does} at ${level}:\n\n${lanesText(turns, race.transactions, width)}
-It leaves:\n${tables.join("")}`;
+  const what = outcome.broken.map((rule) => ruleLabel(race.rules[rule])).join(" and ");
+  const does = what === "" ? "leaves a transaction blocked" : `breaks ${what}`;
+  return `The simplest interleaving that ${does} at ${level}:\n\n${lanesText(turns, race.transactions, width)}
+Final state:\n${tables.join("")}`;
+}
+
+/** Quotes a rule's name. The default rule's stored name is compared by `--expect`, so only its label differs. */
+function ruleLabel(rule: Race["rules"][number] | undefined): string {
+  return rule?.name === serialRule ? '"the outcome matches a serial order"' : `"${rule?.name}"`;
 }

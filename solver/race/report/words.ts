@@ -2,20 +2,20 @@ import type { RaceAnswer, RaceValue } from "@receipts/formats/solver/race.ts";
 
 /** The meanings of the SQLSTATEs that are common in races. */
 const refusals: Readonly<Record<string, string>> = {
-  "23505": "the key is there already",
-  "23503": "a foreign key has no match",
-  "23514": "a check fails",
-  "23P01": "an exclusion constraint fails",
-  "40001": "it can't be serialized",
-  "40P01": "a deadlock",
-  "55P03": "the lock is taken",
+  "23505": "unique violation",
+  "23503": "foreign key violation",
+  "23514": "check violation",
+  "23P01": "exclusion violation",
+  "40001": "serialization failure",
+  "40P01": "deadlock",
+  "55P03": "lock not available",
 };
 
-/** Renders a SQLSTATE with its meaning: `refused: 40P01, a deadlock`. */
+/** Renders a SQLSTATE with its meaning: `failed: 40P01, deadlock`. */
 export function refusalWords(code: string, constraint?: string): string {
   const meaning = refusals[code];
   const where = constraint === undefined ? "" : ` (${constraint})`;
-  return `refused: ${code}${meaning === undefined ? "" : `, ${meaning}`}${where}`;
+  return `failed: ${code}${meaning === undefined ? "" : `, ${meaning}`}${where}`;
 }
 
 const rowsMax = 5;
@@ -25,7 +25,7 @@ export function answerWords(answer: RaceAnswer): string {
   if ("refused" in answer) return refusalWords(answer.refused, answer.constraint);
   const { done, columns, rows } = answer;
   if (columns === undefined || rows === undefined) return done;
-  if (rows.length === 0) return "no row";
+  if (rows.length === 0) return "no rows";
   const told = rows.slice(0, rowsMax).map((row) => rowWords(columns, row));
   const more = rows.length - rowsMax;
   return [...told, ...(more > 0 ? [`${more} more rows`] : [])].join("; ");

@@ -31,6 +31,6 @@ function signal(pid: number, name: "SIGSTOP" | "SIGCONT"): void {
   } catch (error) {
     // A process that has exited needs no resuming.
     if (name === "SIGCONT") return;
-    throw new RaceProblem(`The server's processes can't be held from here: ${error}.`);
+    throw new RaceProblem(`Cannot pause the server's processes: ${error}.`);
   }
 }

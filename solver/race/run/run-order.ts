@@ -125,7 +125,7 @@ function ableOf(sides: readonly Side[]): readonly boolean[] {
 async function giveUp({ world, sides }: Order): Promise<void> {
   for (const request of sides.flatMap(({ requests }) => [...requests])) {
     if (request.state === "parked") {
-      request.settle({ ok: false, error: new Abandoned("this order is over") });
+      request.settle({ ok: false, error: new Abandoned("this interleaving has ended") });
       continue;
     }
     resume(request.session.process);

@@ -146,9 +146,11 @@ export async function refuseChangedSchema(
   const made = [...now].find(([oid]) => !relations.has(oid));
   const gone = [...relations].find(([oid]) => !now.has(oid));
   if (made !== undefined) {
-    throw new RaceProblem(`A transaction makes ${made[1].name}; move that into the setup.`);
+    throw new RaceProblem(`A transaction creates ${made[1].name}; create it in the setup instead.`);
   }
   if (gone !== undefined) {
-    throw new RaceProblem(`A transaction drops ${gone[1].name}, which a race can't bring back.`);
+    throw new RaceProblem(
+      `A transaction drops ${gone[1].name}, which cannot be restored between interleavings.`,
+    );
   }
 }

@@ -48,7 +48,7 @@ export type Session = {
 };
 
 /** Where a server is, and the database in it. */
-export type Place = { readonly host: string; readonly database: string };
+export type DatabaseAddress = { readonly host: string; readonly database: string };
 
 /** Settings that make a session report lock waits, and answer alike on every machine. */
 const sessionSettings = [
@@ -65,7 +65,7 @@ const sessionSettings = [
 export const asText = { getTypeParser: () => (text: string) => text };
 
 /** Connects as the superuser, as the settings require. */
-export async function connect({ host, database }: Place): Promise<pg.Client> {
+export async function connect({ host, database }: DatabaseAddress): Promise<pg.Client> {
   const client = new pg.Client({
     host,
     database,
@@ -85,7 +85,7 @@ let made = 0;
 /** Runs `work` in a new, empty database, and drops that database afterwards. */
 export async function inDatabase<Result>(
   host: string,
-  work: (place: Place) => Promise<Result>,
+  work: (place: DatabaseAddress) => Promise<Result>,
 ): Promise<Result> {
   made += 1;
   const database = `yichus_race_${made}`;
@@ -106,7 +106,7 @@ export async function inDatabase<Result>(
 }
 
 /** Opens a session for the code of a race. */
-export async function openSession(place: Place): Promise<Session> {
+export async function openSession(place: DatabaseAddress): Promise<Session> {
   const client = await connect(place);
   const wire = wireOf(client);
   const { rows } = await client.query<{ pid: number }>("select pg_backend_pid() as pid");

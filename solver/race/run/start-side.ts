@@ -22,7 +22,7 @@ export function startSide(
   const begun = new Map<Session, string>();
   let isOver = false;
   const refuse = () => {
-    if (isOver) throw new Abandoned("this order is over");
+    if (isOver) throw new Abandoned("this interleaving has ended");
   };
   const park = (session: Session, query: pg.QueryConfig) =>
     new Promise((resolve, reject) => {

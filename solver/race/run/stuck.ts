@@ -11,7 +11,7 @@ export async function explainStuck(
     const [waiting] = requests;
     if (waiting === undefined) {
       if (ended === undefined) {
-        told.push(`${name} waits for a connection: all ${max} of the pool are in use`);
+        told.push(`${name} is waiting for a connection: the pool (size ${max}) is exhausted`);
       }
       continue;
     }
@@ -23,7 +23,7 @@ export async function explainStuck(
       sessions.some(({ process }) => rows[0]?.pids.includes(process)) ? [sides[place]?.name] : [],
     );
     const whose = holders.includes(name) ? `another connection of ${name}` : holders.join(" and ");
-    told.push(`${name} waits for ever for a lock that ${whose} holds: ${waiting.query.text}`);
+    told.push(`${name} is blocked forever on a lock held by ${whose}: ${waiting.query.text}`);
   }
   return told;
 }

@@ -111,10 +111,12 @@ export async function untilQuiet({ sides, bell }: Order): Promise<void> {
     if (await bell.next(limit)) continue;
     const seconds = limit / 1000;
     if (sent !== undefined) {
-      throw new RaceProblem(`The server has no answer after ${seconds} s to: ${sent.query.text}`);
+      throw new RaceProblem(
+        `The server did not respond within ${seconds} s to: ${sent.query.text}`,
+      );
     }
     throw new RaceProblem(
-      `${atWork?.name} sends no statement and does not end within ${seconds} s: does it wait for something other than the database?`,
+      `${atWork?.name} neither sent a statement nor finished within ${seconds} s. Check whether it is waiting for something other than the database.`,
     );
   }
 }

@@ -2,7 +2,7 @@ import type { RaceLevel } from "@receipts/formats/solver/race.ts";
 import type pg from "pg";
 import type { Lock } from "./locks.ts";
 import { makeSchema, refuseChangedSchema, type Schema } from "./schema.ts";
-import { asText, connect, openSession, type Place, type Session } from "./session.ts";
+import { asText, connect, type DatabaseAddress, openSession, type Session } from "./session.ts";
 
 /** The rows of each table in the server's texts, in the order of the schema's tables. */
 export type Tables = readonly (readonly (readonly (string | null)[])[])[];
@@ -31,7 +31,7 @@ const forget = (level: RaceLevel["level"]) =>
 
 /** Runs the setup and opens a connection for each side. Throws the server's error where the setup fails. */
 export async function openWorld(
-  place: Place,
+  place: DatabaseAddress,
   { setup, sides }: { readonly setup: string; readonly sides: number },
 ): Promise<World> {
   const observer = await connect(place);

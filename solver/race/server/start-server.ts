@@ -139,7 +139,7 @@ function cannotStart(program: string, said: string): RaceProblem {
       `${program} is not fully installed: run its install script, with npm rebuild ${name}`,
     );
   }
-  return new RaceProblem(`${program} can't start a server here: ${said.trim()}`);
+  return new RaceProblem(`${program} could not start a server: ${said.trim()}`);
 }
 
 function unprivileged(): { readonly uid: number; readonly gid: number } | undefined {

@@ -36,7 +36,7 @@ function givenServer(): Server {
   const folder = process.env["PGHOST"] ?? "";
   if (!isAbsolute(folder)) {
     throw new RaceProblem(
-      "This process may start no server, and PGHOST names no folder with the socket of one.",
+      "This process is not allowed to start a server, and PGHOST is not a directory with a server socket.",
     );
   }
   return { folder, stop: async () => undefined };
