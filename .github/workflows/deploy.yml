@@ -228,7 +228,7 @@ jobs:
           npm run audit -- "$LIVE" --wait 20 --manifest "$manifest" --repository "$GITHUB_REPOSITORY"
         env:
           LIVE: ${{ needs.address.outputs.url }}/
-      # The commands that the README gives, so that they cannot grow old.
+      # Runs the commands from docs/receipts/audit.md, so that they stay correct.
       - run: |
           for list in SHA256SUMS execution.json; do
             curl --fail --silent --show-error --output "$list" "$LIVE$list?live=$GITHUB_RUN_ID"

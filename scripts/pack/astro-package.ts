@@ -64,7 +64,7 @@ export async function astroPackage(): Promise<NpmPackage> {
   }
   return npmPackage({
     workspace: "integrations/astro",
-    readme: ["integrations/astro/README.md"],
+    readme: ["docs/receipts/astro.md", "docs/receipts/limitations.md"],
     oldestNode: "22.13",
     modules: {
       ".": { types: "./index.d.ts", default: "./index.mjs" },

@@ -9,7 +9,15 @@ export async function enginePackage(): Promise<NpmPackage> {
   const { files, inputs } = await bundleEngine();
   return npmPackage({
     workspace: "engine",
-    readme: ["engine/README.md"],
+    readme: [
+      "quick-start",
+      "markdown",
+      "pull-requests",
+      "publishing",
+      "audit",
+      "sandbox",
+      "limitations",
+    ].map((page) => `docs/receipts/${page}.md`),
     oldestNode,
     modules: { ".": { types: "./bin/index.d.ts", default: "./bin/index.mjs" } },
     fields: { bin: { receipts: "bin/receipts.mjs" } },

@@ -219,7 +219,7 @@ test("only a pull request is commented on, and a stranger's programs never run b
 });
 
 function documentedWorkflow(): string {
-  const manual = readFileSync(path.join(root, "engine/README.md"), "utf8");
+  const manual = readFileSync(path.join(root, "docs/receipts/pull-requests.md"), "utf8");
   return /```yaml\n(.*?)```/s.exec(manual)?.[1] ?? "";
 }
 

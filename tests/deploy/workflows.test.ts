@@ -346,10 +346,10 @@ describe("the texts of the steps, run as they are committed", () => {
     ]);
   });
 
-  test("verify asks GitHub about each list that the README of the audit names", () => {
-    const readme = readFileSync(path.join(root, "engine/audit/README.md"), "utf8");
+  test("verify asks GitHub about each list that the audit manual names", () => {
+    const readme = readFileSync(path.join(root, "docs/receipts/audit.md"), "utf8");
     expect(readme).toContain("gh attestation verify … --repo OWNER/NAME");
-    const named = [...readme.matchAll(/^\| `FOLDER\/([\w.]+)`/gm)].map(([, name]) => name ?? "");
+    const named = [...readme.matchAll(/^\| `DIR\/([\w.]+)`/gm)].map(([, name]) => name ?? "");
     expect(named).toEqual(["SHA256SUMS", "execution.json"]);
     const step = stepWith("deploy.yml", "verify", "gh attestation");
     const { calls } = callsOf(step, scratch, { ...live, GITHUB_RUN_ID: "7" });
