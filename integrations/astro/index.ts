@@ -59,7 +59,7 @@ export default function receipts(options: Options = {}): AstroIntegration {
         });
       },
       "astro:build:start": async ({ logger }) => {
-        rerun = await refresh({ tell: (line) => logger.info(line) });
+        rerun = await refresh({ log: (line) => logger.info(line) });
       },
       "astro:server:setup": ({ server, logger }) => develop(server, logger),
     },

@@ -1,13 +1,15 @@
 import type { Words } from "../language/english.ts";
 
-/** What `receipts({ … })` in `astro.config.mjs` takes. */
+/** The options of `receipts({ … })` in `astro.config.mjs`. */
 export type Options = {
   /** The path of the integration's pages. Default: `receipts`. */
   readonly path?: string;
   /** The languages of the integration's pages. Default: the site's languages, or English. */
   readonly languages?: readonly string[];
-  /** Words for other languages than English and Japanese, or other words for these, by language. */
+  /** Page text by language: translations, or overrides of the built-in English and Japanese. */
+  readonly messages?: Readonly<Record<string, Partial<Words>>>;
+  /** @deprecated Use `messages`. Ignored when `messages` is set. */
   readonly words?: Readonly<Record<string, Partial<Words>>>;
-  /** A layout of the site for its own pages, such as `./src/layouts/base.astro`; it is given `title`. */
+  /** A layout for the integration's pages, such as `./src/layouts/base.astro`. It receives `title`. */
   readonly layout?: string;
 };

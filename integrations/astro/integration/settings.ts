@@ -24,14 +24,14 @@ export type Settings = {
 
 /** Returns the settings that options and the site's configuration come to. Throws on an option that is none. */
 export function settingsOf(
-  { path = "receipts", languages, words = {} }: Options,
+  { path = "receipts", languages, words = {}, messages = words }: Options,
   config: Pick<AstroConfig, "base" | "build" | "i18n" | "site" | "trailingSlash">,
   { root, warn }: { readonly root: string; readonly warn: (sentence: string) => void },
 ): Settings {
   const trimmed = path.replace(/^\/+|\/+$/g, "");
   if (!/^[\w-]+(\/[\w-]+)*$/.test(trimmed)) {
     throw new Error(
-      `receipts({ path }): a path is words joined by /, such as receipts; not "${path}"`,
+      `receipts({ path }): "${path}" is not a valid path. Use letters, digits, - and _, with / between segments, such as "receipts".`,
     );
   }
   const spoken = siteLanguages(config.i18n, languages);
@@ -42,7 +42,7 @@ export function settingsOf(
     pageEnd: pageEnd(config),
     site: config.site,
     languages: spoken,
-    words: Object.fromEntries(spoken.map(({ code }) => [code, wordsOf(code, words, warn)])),
+    words: Object.fromEntries(spoken.map(({ code }) => [code, wordsOf(code, messages, warn)])),
   };
 }
 
@@ -75,7 +75,7 @@ function siteLanguages(
 
 function wordsOf(
   code: string,
-  given: NonNullable<Options["words"]>,
+  given: NonNullable<Options["messages"]>,
   warn: (sentence: string) => void,
 ): Words {
   const [short = code] = code.split("-");
@@ -83,7 +83,7 @@ function wordsOf(
   if (isComplete(words)) return words;
   const missing = wordNames.filter((name) => words[name] === undefined);
   warn(
-    `There are no words in ${code}: its pages say in English what receipts({ words: { "${code}": { … } } }) leaves out: ${missing.join(", ")}.`,
+    `Some messages have no "${code}" translation and are shown in English. Set them with receipts({ messages: { "${code}": { … } } }): ${missing.join(", ")}.`,
   );
   return { ...builtInWords.en, ...words };
 }

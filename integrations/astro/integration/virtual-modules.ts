@@ -9,7 +9,10 @@ import type { Settings } from "./settings.ts";
  */
 export function virtualModules(settings: Settings, layout: URL): Plugin {
   const file = fileURLToPath(layout);
-  if (!existsSync(file)) throw new Error(`receipts({ layout }): there is no file ${file}`);
+  if (!existsSync(file))
+    throw new Error(
+      `receipts({ layout }): ${file} does not exist. Give a path relative to the site's root.`,
+    );
   const modules = new Map([
     ["virtual:receipts/settings", `export const settings = ${JSON.stringify(settings)};`],
     ["virtual:receipts/layout", `export { default } from ${JSON.stringify(file)};`],

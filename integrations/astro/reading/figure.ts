@@ -49,9 +49,12 @@ function readFigure(
   if (entries !== undefined) return { ok: true, value: { pointer, value: entries } };
   const value = resultValue(name, bytes, pointer);
   if (!value.ok)
-    return { ok: false, problem: `nothing to show at ${pointer || "the top"}: ${value.why}` };
+    return {
+      ok: false,
+      problem: `no value to show at ${pointer || "the top level"}: ${value.why}`,
+    };
   if (kind === "count")
-    return { ok: false, problem: `${pointer} is one value, which has no count` };
+    return { ok: false, problem: `${pointer} is a single value; kind="count" needs a list` };
   return { ok: true, value: { pointer, value: value.value } };
 }
 
@@ -62,7 +65,7 @@ function pointerOf(
 ): Found<string> {
   if (row === undefined && column === undefined) return { ok: true, value: at ?? "" };
   if (at !== undefined || row === undefined || column === undefined) {
-    return { ok: false, problem: "a place is either `at`, or `row` and `column` together" };
+    return { ok: false, problem: "pass either `at`, or both `row` and `column`" };
   }
   const [heading = [], ...rows] = isTableName(name) ? tableOf(name, textOf(bytes)) : [];
   if (rows.length === 0) return { ok: false, problem: `${name} is not a table with rows` };
@@ -70,14 +73,17 @@ function pointerOf(
   const index = names.indexOf(String(row));
   if (index === -1) {
     const there = some(names);
-    return { ok: false, problem: `no row of ${name} begins with ${row}; there are ${there}` };
+    return { ok: false, problem: `no row of ${name} starts with ${row}. Available rows: ${there}` };
   }
   if (names.lastIndexOf(String(row)) !== index) {
-    const problem = `several rows of ${name} begin with ${row}; name one by at="/${index}/${column}"`;
+    const problem = `several rows of ${name} start with ${row}. Select one with at="/${index}/${column}"`;
     return { ok: false, problem };
   }
   if (!heading.includes(column)) {
-    return { ok: false, problem: `${name} has no column ${column}; there are ${some(heading)}` };
+    return {
+      ok: false,
+      problem: `${name} has no column ${column}. Available columns: ${some(heading)}`,
+    };
   }
   return { ok: true, value: `/${index}/${column.replaceAll("~", "~0").replaceAll("/", "~1")}` };
 }
@@ -102,7 +108,7 @@ const namesShown = 12;
 
 function some(names: readonly string[]): string {
   const shown = names.slice(0, namesShown).join(", ");
-  return names.length > namesShown ? `${shown} … (${names.length} in all)` : shown;
+  return names.length > namesShown ? `${shown} … (${names.length} in total)` : shown;
 }
 
 /**

@@ -64,15 +64,15 @@ const table = { name: undefined, fits: isTable, kind: "table" };
 const picture = { name: undefined, fits: isPicture, kind: "picture" };
 
 test.each([
-  ["cities/plot", table, "writes more than one table; name one of: a.csv, b.csv"],
+  ["cities/plot", table, 'writes more than one table. Set product="…" to one of: a.csv, b.csv'],
   [
     "cities/plot",
     { ...table, fits: isJson },
-    "writes no table; its products: plot.png, a.csv, b.csv",
+    "writes no table. Its outputs: plot.png, a.csv, b.csv",
   ],
-  ["cities/plot", { ...table, name: "c.csv" }, "has no product c.csv; its products: plot.png"],
+  ["cities/plot", { ...table, name: "c.csv" }, "has no output c.csv. Its outputs: plot.png"],
   ["cities/plot", { ...picture, name: "a.csv" }, 'a.csv of "cities/plot" is text/csv'],
-  ["cities/lost", picture, "there is no file artifacts/cities/lost/lost.png"],
+  ["cities/lost", picture, "artifacts/cities/lost/lost.png does not exist"],
 ])("%s: a page that asks for what is not there is told so", async (id, asked, said) => {
   const found = productOf(read, namedRun(runs(), id).run, asked, "/a/: <It>");
   await expect(found).rejects.toThrow(said);
@@ -81,7 +81,7 @@ test.each([
 
 test("a run that is not in the manifest is told with those that are", () => {
   expect(() => namedRun(runs(), "cities/plan", "/a/: <It>")).toThrow(
-    '/a/: <It>: no run is called "cities/plan". The manifest has: cities/plot, cities/lost',
+    '/a/: <It>: unknown run "cities/plan". Runs in the manifest: cities/plot, cities/lost',
   );
 });
 

@@ -35,12 +35,15 @@ export async function productOf(
   const candidates = name === undefined ? fitting : run.products.filter((it) => it.name === name);
   const [product] = candidates;
   if (product === undefined) {
-    const missing = name === undefined ? `writes no ${kind}` : `has no product ${name}`;
-    return fault(where, `the run "${run.id}" ${missing}; its products: ${all}`);
+    const missing = name === undefined ? `writes no ${kind}` : `has no output ${name}`;
+    return fault(where, `the run "${run.id}" ${missing}. Its outputs: ${all}`);
   }
   if (candidates.length > 1) {
     const names = candidates.map((it) => it.name).join(", ");
-    return fault(where, `the run "${run.id}" writes more than one ${kind}; name one of: ${names}`);
+    return fault(
+      where,
+      `the run "${run.id}" writes more than one ${kind}. Set product="…" to one of: ${names}`,
+    );
   }
   if (!fits(product.mediaType)) {
     return fault(where, `${product.name} of "${run.id}" is ${product.mediaType}, not a ${kind}`);
@@ -64,7 +67,7 @@ export async function fileOf(
   path: string,
   { name = path, where }: { readonly name?: string; readonly where?: string | undefined } = {},
 ): Promise<ShownFile> {
-  const bytes = read(path) ?? fault(where, `there is no file ${path}`);
+  const bytes = read(path) ?? fault(where, `${path} does not exist`);
   return { name, bytes, sha256: await sha256Hex(bytes) };
 }
 

@@ -36,7 +36,7 @@ export function namedRun(runs: readonly ShownRun[], id: string, where?: string):
   if (found !== undefined) return found;
   return fault(
     where,
-    `no run is called "${id}". The manifest has: ${runs.map(({ run }) => run.id).join(", ")}`,
+    `unknown run "${id}". Runs in the manifest: ${runs.map(({ run }) => run.id).join(", ")}`,
   );
 }
 
@@ -52,7 +52,7 @@ function decodedRuns(manifestText: string, reportText: string): readonly ShownRu
 function required(read: ReadText, path: string): string {
   const text = read(path);
   if (text === undefined) {
-    throw new Error(`${path} is missing: the pages show what a rerun wrote, so rerun first`);
+    throw new Error(`${path} is missing. Run \`npx --no -- receipts rerun\` to create it.`);
   }
   return text;
 }
