@@ -1,27 +1,27 @@
 name: Receipts
-description: Reruns the results of a pull request, and shows what it changes of them in one comment.
+description: Reruns the commands behind your results on a pull request and reports the changes in one comment.
 inputs:
   folder:
-    description: The folder of the project, from the top of the repository.
+    description: The project directory, relative to the repository root.
     default: .
   token:
-    description: What the comment is written with. Without one, it is left in the file that `comment` names.
+    description: The token used to post the comment. If empty, the comment is only written to the file in the `comment` output.
     default: ${{ github.token }}
 outputs:
   comment:
-    description: The file with the text of the comment.
+    description: The path of the file that contains the comment.
     value: ${{ steps.results.outputs.comment }}
   needed:
-    description: Whether there is something to say, `true` or `false`; else only an old comment is brought up to date.
+    description: Whether there is anything to report, `true` or `false`. If `false`, only an existing comment is updated.
     value: ${{ steps.results.outputs.needed }}
   tally:
-    description: How many runs there are, and how many of them are good.
+    description: The number of runs, and how many of them are good.
     value: ${{ steps.results.outputs.tally }}
 runs:
   using: composite
   steps:
     - id: results
-      # As your own lock file has it installed: nothing is fetched, and no other version runs.
+      # Runs the version that your lock file installed. Nothing is downloaded.
       run: npx --no -- receipts pull-request
       shell: bash
       working-directory: ${{ inputs.folder }}

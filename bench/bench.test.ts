@@ -56,7 +56,7 @@ describe("the command", () => {
 
   test("names what became slower, and fails then", () => {
     const { status, stdout } = bench(...part, "--compare", written(quick, 0.001));
-    expect(stdout).toContain("slower language/cold-start: 0.00");
+    expect(stdout).toContain("slower language/cold-start: was 0.00");
     expect(status).toBe(1);
   });
 
@@ -70,14 +70,14 @@ describe("the command", () => {
 describe("what means nothing is refused before anything is measured", () => {
   writeFileSync(inFolder("old.json"), '{"schema": "receipts.benchmark/1"}');
   test.each([
-    [["weather"], '"weather" is no subject; there are: language language/running'],
-    [["--rounds", "many"], "--rounds takes a whole number of at least 1"],
+    [["weather"], 'unknown subject "weather". Available subjects: language language/running'],
+    [["--rounds", "many"], "--rounds must be a positive integer"],
     [["--rounds", "0"], 'not "0"'],
     [["--hasty"], "--hasty"],
-    [["--compare", inFolder("none.json")], "is no measurement"],
-    [["--compare", inFolder("old.json")], "is no measurement"],
-    [["--onto", inFolder("old.json")], "is no measurement"],
-    [["--out", inFolder("no/where.json")], "cannot be written to"],
+    [["--compare", inFolder("none.json")], "is not a benchmark result file"],
+    [["--compare", inFolder("old.json")], "is not a benchmark result file"],
+    [["--onto", inFolder("old.json")], "is not a benchmark result file"],
+    [["--out", inFolder("no/where.json")], "is not writable"],
   ])("%j", (args, said) => {
     const { status, stdout, stderr } = bench(...args);
     expect(stderr).toContain(said);

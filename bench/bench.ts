@@ -20,22 +20,22 @@ import { figureTable, tally } from "./harness/table.ts";
 
 const usage = `npm run bench [-- SUBJECT…] [--rounds N] [--quick] [--out FILE] [--onto OLD] [--compare OLD]
 
-Measures what the project costs: each figure beside a reference in the same rounds, the median and where
-half of the rounds lie, and whether its target is met. It takes some minutes, and what else the machine
-does makes figures worse: the load before and after is told.
+Runs the benchmarks. Each figure is measured in the same rounds as its baseline, and reported with its
+median, its interquartile range and whether it meets its target. A run takes several minutes. Other work
+on the machine distorts the figures, so the load before and after is reported too.
 
-  SUBJECT        ${benchmarkSubjects.join(", ")}, or a part of one such as
-                 admission/batch; everything when left out
-  --rounds N     how often each is measured (default 5; what takes long has fewer)
-  --quick        leave out what takes more than some seconds
-  --out FILE     write the measurement as JSON (schemas/receipts.benchmark-1.json); the page /bench shows
-                 bench/results/published.json
-  --onto OLD     an earlier FILE of this machine: write its other figures as well
-  --compare OLD  an earlier FILE: name what became slower by more than the spread
+  SUBJECT        ${benchmarkSubjects.join(", ")}, or one part such as
+                 admission/batch (default: all)
+  --rounds N     maximum number of rounds (default 5; slow parts use fewer)
+  --quick        skip parts that take more than a few seconds
+  --out FILE     write the results as JSON (schemas/receipts.benchmark-1.json); the Benchmarks page
+                 shows bench/results/published.json
+  --onto OLD     also keep the other figures of OLD, an earlier result file from this machine
+  --compare OLD  report figures that are slower than in OLD by more than the spread
 
-What the machine lacks, such as PostgreSQL, is said to be unavailable.
+A part that needs a missing program, such as PostgreSQL, is reported as unavailable.
 
-Exit status: 0 measured; 1 a measurement failed, or --compare found something slower; 2 nothing was measured.`;
+Exit codes: 0 measured; 1 a measurement failed, or --compare found a regression; 2 nothing was measured.`;
 
 type Options = {
   readonly rounds: number;
@@ -57,16 +57,14 @@ async function bench(typed: readonly string[]): Promise<number> {
   }
   const rounds = Number(read.rounds);
   if (!Number.isSafeInteger(rounds) || rounds < 1) {
-    return refuse(
-      `--rounds takes a whole number of at least 1, such as --rounds 5; not "${read.rounds}"`,
-    );
+    return refuse(`--rounds must be a positive integer, such as --rounds 5, not "${read.rounds}"`);
   }
   const before = read.compare === undefined ? undefined : await readBefore(read.compare);
   if (typeof before === "string") return refuse(before);
   const earlier = read.onto === undefined ? undefined : await readBefore(read.onto);
   if (typeof earlier === "string") return refuse(earlier);
   if (read.out !== undefined && !(await canWrite(read.out))) {
-    return refuse(`--out ${read.out} cannot be written to`);
+    return refuse(`--out ${read.out} is not writable`);
   }
   // Last, since it loads all that can be measured.
   const chosen = await chosenBy(read.names);
@@ -135,7 +133,7 @@ async function readBefore(file: string): Promise<Benchmark | string> {
   try {
     return decodeBenchmark(await readFile(file, "utf8"));
   } catch (error) {
-    return `${file} is no measurement: ${messageOf(error)}`;
+    return `${file} is not a benchmark result file: ${messageOf(error)}`;
   }
 }
 

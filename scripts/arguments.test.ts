@@ -17,7 +17,7 @@ test.each([
   const ended = spawnSync(process.execPath, [inRoot("scripts", "rerun.ts"), word], {
     encoding: "utf8",
   });
-  const stderr = `rerun: ${fault}. \`npm run rerun -- --help\` tells what it takes.\n`;
+  const stderr = `rerun: ${fault}. Run \`npm run rerun -- --help\` for usage.\n`;
   expect(ended).toMatchObject({ status: 2, stdout: "", stderr });
 });
 

@@ -17,7 +17,7 @@ export function readArguments<const Config extends ParseArgsConfig>(
     if (!isUsers) throw error;
     // Node's further sentences are advice for programs that take any word.
     const [fault] = error.message.split(/\.(?:\s|$)/);
-    complain(`${script}: ${fault}. \`npm run ${script} -- --help\` tells what it takes.`);
+    complain(`${script}: ${fault}. Run \`npm run ${script} -- --help\` for usage.`);
     return process.exit(2);
   }
 }

@@ -50,7 +50,7 @@ export async function findOrInstallBrowser(): Promise<string> {
 export function requireChromium(): string {
   const found = findBrowser(chromium);
   if (found === undefined) {
-    throw new Error("no Chromium: install one, or name it in CHROME_PATH, and run again");
+    throw new Error("Chromium was not found. Install it, or set CHROME_PATH to its executable.");
   }
   return found;
 }

@@ -36,37 +36,36 @@ import { provided } from "./programs/provided.ts";
 import { findOrInstallPostgres } from "./servers/install-postgres.ts";
 import { takeHomeDigests, takeHomeFiles } from "./take-home/files.ts";
 
-const usage = `npm run build [-- --out FOLDER] [-- --all] [-- --twice] [-- --evidence]
+const usage = `npm run build [-- --out DIR] [-- --all] [-- --twice] [-- --evidence]
 
-Executes the runs whose sources, program or tools have changed since the last build here, and in a
-workflow every run; compares with what was accepted, renders the site from what the runs wrote and puts it
-in dist/ with the raw artifacts, their sources, their schemas, the manifest, checksums and audit.mjs. Nothing is rendered unless every run is good, or
-unavailable because this machine lacks what it requires; then its pages say that it did not run.
-What was made is then read again: a link, an anchor or an asset that leads nowhere, an id that stands
-twice, a run that no page shows fails the build, with the page and what is wrong there.
+Executes the runs whose inputs, program or tools changed since the last build (in CI, every run) and
+compares their outputs with the accepted results. Then renders the site into dist/, together with the raw
+outputs, sources, schemas, manifest, checksums and audit.mjs.
 
-  --out FOLDER       where the site goes instead of dist
-  --all              execute and render also where nothing has changed, as every deploy does
-  --twice            execute each run twice in different surroundings
-  --elsewhere        execute each run in other surroundings only, where it must give what was accepted in
-                     plain ones; one that does not is executed in both, to tell why
-  --previous PLACE   address or folder of the deploy before this one: its history goes on,
-                     diff.json says what changed since, and the scripts and styles of its pages
-                     are kept for readers who still have one open (30 days, 40 MB)
-  --joined FOLDER    take what shards left with npm run rerun -- --shard I/N --save, in place of
-                     executing: each row has to be there once, and is compared anew
-  --builder FILE     what another machine says of each run; repeatable, published in builders.json
-  --evidence         read the pages with axe in a browser, and publish what it says as
+Nothing is rendered unless every run is good or unavailable. A run is unavailable when this machine lacks
+something that it requires; its pages then say that it did not run. The build also fails on a broken link,
+anchor or asset, a duplicate id, or a run that no page shows.
+
+  --out DIR          output directory (default dist)
+  --all              execute and render everything, even if unchanged, as a deploy does
+  --twice            execute each run twice, in the default and in a varied environment
+  --elsewhere        execute each run only in the varied environment; a run that differs from its accepted
+                     result is then executed in both, to find the cause
+  --previous URL|DIR the previous deploy: continue its history, list the changes in diff.json, and keep
+                     its scripts and styles for readers with an old page open (30 days, 40 MB)
+  --joined DIR       use the outputs of npm run rerun -- --shard I/N --save instead of executing; each
+                     run must appear exactly once, and is compared again
+  --builder FILE     verdicts from another machine, published in builders.json; repeatable
+  --evidence         check the pages with axe in a browser and publish the report as
                      evidence/accessibility.json; a violation fails the build
 
-Environment: RECEIPTS_BASE   path the site is served under (default /); below a host's root there is no
-                             robots.txt, which crawlers read there alone
-             RECEIPTS_SITE   its address, for links that must be absolute
-             RECEIPTS_REPOSITORY  address of the source repository, which every page links; a workflow
-                             of GitHub tells it by itself
-             RECEIPTS_DEPLOY 1 where the result is published: an unavailable run has failed there
+Environment:
+  RECEIPTS_BASE        base path of the site (default /); robots.txt is written only for /
+  RECEIPTS_SITE        origin of the site, for absolute links
+  RECEIPTS_REPOSITORY  URL of the source repository, linked from every page; detected in GitHub Actions
+  RECEIPTS_DEPLOY      set to 1 when publishing: an unavailable run then fails the build
 
-Exit status: 0 built; 1 a run is not good, or the made site is not whole; 2 could not run.`;
+Exit codes: 0 built; 1 a run is not good, or the site check failed; 2 could not run.`;
 
 /** The path that the site is served under, as Astro reads it. */
 const base = (process.env["RECEIPTS_BASE"] ?? "/").replace(/\/*$/, "/");
@@ -171,10 +170,12 @@ async function build(options: Options): Promise<number> {
   reportNotRerun(rerun);
   say(`\n${tally(rerun.judged)}`);
   if (problems.length + violations > 0) {
-    complain(`build: the site is not whole: ${problems.length + violations} found in its pages.`);
+    complain(`build: the site check failed. Problems found: ${problems.length + violations}.`);
     return 1;
   }
-  say(`${files} files, ${Math.round(bytes / 1024)} kB in ${out}/. See it with: npm run preview`);
+  say(
+    `${files} files, ${Math.round(bytes / 1024)} kB in ${out}/. Preview it with: npm run preview`,
+  );
   return 0;
 }
 
@@ -251,6 +252,6 @@ async function publishEvidence(folder: string, name: string, report: object): Pr
 function annotate(problems: readonly SiteProblem[]): void {
   if (process.env["GITHUB_ACTIONS"] !== "true") return;
   for (const { file, sentence } of problems.slice(0, annotationsMax)) {
-    core.error(`${file} ${sentence}`, { title: "The made site is not whole" });
+    core.error(`${file} ${sentence}`, { title: "Site check failed" });
   }
 }

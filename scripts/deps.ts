@@ -9,13 +9,13 @@ import { inRoot } from "./paths.ts";
 
 const usage = `npm run deps [-- --check]
 
-Every package that we ask for, with its licence, its size and why it is here (dependencies/reasons.json),
-what came with them, what runs when they are installed, and the advisories that the registry knows of.
+Lists each direct dependency with its licence, size and reason (scripts/dependencies/reasons.json). Also
+reports transitive dependencies, install scripts and the registry's security advisories.
 
-  --check   only tell what lacks a reason, or has one and is gone, and what a lock file asks for by a
-            tag, which may mean another version tomorrow
+  --check   report only dependencies without a reason, reasons without a dependency, and lock file
+            entries that request a tag, which can resolve to a different version later
 
-Exit status: 0 none of these; 1 one of them, or there are advisories.`;
+Exit codes: 0 no problems; 1 one of these problems, or an advisory, was found.`;
 
 const { values } = readArguments("deps", {
   options: {
@@ -39,8 +39,8 @@ function faults({ direct, unneeded }: Dependencies): number {
   const file = "scripts/dependencies/reasons.json";
   const unexplained = direct.filter(({ reason }) => reason === undefined);
   const found = [
-    ...unexplained.map(({ name }) => `${name} has no reason: say in ${file} what it is for`),
-    ...unneeded.map((name) => `nothing asks for ${name}: take it out of ${file}`),
+    ...unexplained.map(({ name }) => `${name} has no reason. Add one to ${file}.`),
+    ...unneeded.map((name) => `${name} is no longer a dependency. Remove it from ${file}.`),
     ...movingRequestsHere().map((sentence) => `${sentence}: name a version`),
   ];
   for (const sentence of found) complain(`deps: ${sentence}.`);
@@ -50,14 +50,12 @@ function faults({ direct, unneeded }: Dependencies): number {
 function printAll(all: Dependencies): number {
   for (const { name, version, licence, folder, reason } of all.direct) {
     const bytes = bytesIn(inRoot(folder));
-    const size = bytes === undefined ? "not here" : `${Math.ceil(bytes / 1024)} kB`;
+    const size = bytes === undefined ? "not installed" : `${Math.ceil(bytes / 1024)} kB`;
     const cells = [`${name} ${version}`.padEnd(46), licence.padEnd(14), size.padStart(11)];
     say(`${cells.join(" ")}  ${reason ?? "NO REASON"}`);
   }
-  say(
-    `\n${all.direct.length} packages that we ask for, and ${all.transitive} that came with them.`,
-  );
-  say(`These run something when they are installed: ${all.installing.join(", ")}.`);
+  say(`\n${all.direct.length} direct and ${all.transitive} transitive dependencies.`);
+  say(`Packages with install scripts: ${all.installing.join(", ")}.`);
   const advisories = knownAdvisories();
   say(advisories.text);
   return Math.max(faults(all), advisories.count > 0 ? 1 : 0);
@@ -66,7 +64,7 @@ function printAll(all: Dependencies): number {
 function knownAdvisories(): { readonly count: number; readonly text: string } {
   const { stdout } = spawnSync("npm", ["audit", "--json"], { cwd: inRoot(), encoding: "utf8" });
   const answer = auditSchema.safeParse(parsedJson(stdout));
-  if (!answer.success) return { count: 0, text: "Advisories: the registry does not answer." };
+  if (!answer.success) return { count: 0, text: "Advisories: the registry did not respond." };
   const found = Object.entries(answer.data.vulnerabilities);
   const named = found.map(([name, { severity }]) => `${name} (${severity})`).join(", ");
   return { count: found.length, text: `Advisories: ${found.length === 0 ? "none" : named}.` };

@@ -12,11 +12,11 @@ import { provided } from "./programs/provided.ts";
 
 const usage = `npm run dev [-- --port PORT]
 
-Serves the pages while you write. When a file changes that a run is given, the run is executed again
-and the pages show its result, with the verdict \`edited\` until you accept it. A run that does not end
-as it should is told here and on the page, which keeps its last good result.
+Starts the development server. When an input of a run changes, the run is executed again and the pages
+show the new result, with the verdict \`edited\` until you accept it. If a run fails, the error appears in
+the terminal and on the page, which keeps its last good result.
 
-A change in solver/ or ledger/ takes effect when a run is next executed.`;
+A change in solver/ or ledger/ takes effect the next time a run is executed.`;
 
 const { values } = readArguments("dev", {
   options: {
@@ -44,7 +44,7 @@ async function develop(port: number): Promise<void> {
   const { manifest } = await readManifest();
   const stale = await staleRuns(manifest, provided);
   if (stale.size > 0) {
-    say(`${stale.size} of ${manifest.runs.length} runs are executed first.`);
+    say(`Executing ${stale.size} of ${manifest.runs.length} runs first.`);
     await rerun(stale);
   }
   process.env["ASTRO_TELEMETRY_DISABLED"] = "1";
@@ -54,7 +54,7 @@ async function develop(port: number): Promise<void> {
     server: { port, host: "127.0.0.1" },
     vite: { plugins: [pages.plugin] },
   });
-  say(`The pages are at http://127.0.0.1:${server.address.port}${pages.base()}`);
+  say(`Serving the site at http://127.0.0.1:${server.address.port}${pages.base()}`);
 
   let rows = new Map(manifest.runs.map((run) => [run.id, run]));
   await watchFiles(

@@ -13,15 +13,14 @@ import { inRoot } from "./paths.ts";
 
 const usage = `npm run lighthouse [-- --runs N] [-- --only TEXT]
 
-Measures one page of each kind of the built site in dist/ with Lighthouse, as a phone sees it.
-Accessibility, best practices and SEO have to be exactly 100 in every run, performance at least 99 in
-the median of the runs. The scores are written to build/lighthouse.json. Lighthouse itself is installed
-when this is first run.
+Runs Lighthouse with mobile emulation on one page of each kind in dist/. Accessibility, best practices and
+SEO must score 100 in every run, and the median performance score must be at least 99. The scores are
+written to build/lighthouse.json. Lighthouse is installed on first use.
 
-  --runs N      how often each page is measured (default 5)
-  --only TEXT   only pages whose path has this in it
+  --runs N      number of runs per page (default 5)
+  --only TEXT   only pages whose path contains TEXT
 
-Exit status: 0 every bar is met; 1 one is not; 2 nothing could be measured.`;
+Exit codes: 0 every threshold is met; 1 a threshold is missed; 2 nothing could be measured.`;
 
 const categories = ["performance", "accessibility", "best-practices", "seo"] as const;
 type Scores = Readonly<Record<(typeof categories)[number], number>>;
@@ -56,11 +55,11 @@ else process.exitCode = await measureAll(Number(values.runs), values.only);
 async function measureAll(runs: number, only: string): Promise<number> {
   const pages = pageKinds.filter((it) => it.includes(only));
   if (!Number.isInteger(runs) || runs < 1) {
-    complain("lighthouse: --runs takes a whole number of at least 1, such as --runs 5");
+    complain("lighthouse: --runs must be a positive integer, such as --runs 5");
     return 2;
   }
   if (pages.length === 0) {
-    complain(`lighthouse: no page has ${only} in its path; there are: ${pageKinds.join(" ")}`);
+    complain(`lighthouse: no page path contains ${only}. Available pages: ${pageKinds.join(" ")}`);
     return 2;
   }
   const packages = installWhereUsed("scripts/lighthouse", "Lighthouse");

@@ -17,15 +17,16 @@ import { inRoot } from "./paths.ts";
 
 const names = kernels.map(({ name }) => name);
 
-const usage = `npm run mutation [-- KERNEL…]
+const usage = `npm run mutation [-- TARGET…]
 
-Puts small faults into the kernels, one at a time, and sees whether the tests beside them notice. Takes
-${names.join(", ")}; without a name, all of them. The counts are
-written to scripts/mutation/results.json.
+Runs mutation tests: applies one small change (a mutant) at a time to a target and checks that its tests
+fail. The counts are written to scripts/mutation/results.json.
 
-Exit status: 0 at least 90 % of the faults are noticed, and scripts/mutation/survivors.json gives the
-reason for every other one; 1 it is not so, and each fault is named; 2 a test fails without any fault,
-or scripts/mutation/kernels.ts names a test that does not exist.`;
+Targets (default: all): ${names.join(", ")}
+
+Exit codes: 0 at least 90% of the mutants are detected, and scripts/mutation/survivors.json explains every
+survivor; 1 otherwise, and the survivors are listed; 2 a test fails without any mutant, or
+scripts/mutation/kernels.ts names a test that does not exist.`;
 
 const { values, positionals } = readArguments("mutation", {
   options: { help: { type: "boolean", short: "h", default: false } },
@@ -38,7 +39,9 @@ else process.exitCode = await tryKernels(positionals);
 async function tryKernels(asked: readonly string[]): Promise<number> {
   const unknown = asked.filter((name) => !names.includes(name));
   if (unknown.length > 0) {
-    complain(`mutation: no kernel is called ${unknown.join(", ")}; they are ${names.join(", ")}.`);
+    complain(
+      `mutation: unknown target ${unknown.join(", ")}. Available targets: ${names.join(", ")}.`,
+    );
     return 2;
   }
   let status = 0;
@@ -68,7 +71,8 @@ async function tryKernel(kernel: KernelOnDisk): Promise<Outcome | string> {
     MUTATION_TRIALS: trials,
     MUTATION_COUNT: String(kernel.mutants.length),
   });
-  if (status !== 0) return `the tests of ${kernel.name} do not pass over the instrumented files`;
+  if (status !== 0)
+    return `the tests of ${kernel.name} fail on the instrumented files, with no mutant active`;
   const log = readTrials(trials);
   const unknown = unknownTitles(kernel.skipped, log).map((title) => JSON.stringify(title));
   if (unknown.length === 0) return outcomeOf(kernel, log, readReasons());

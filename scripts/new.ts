@@ -11,16 +11,16 @@ import { demoPlan, type Plan, postPlan } from "./new/plan.ts";
 const usage = `npm run new -- post NAME [--run ID]
 npm run new -- demo NAME
 
-Makes what a post or a demo begins with, in both languages, and writes its row or its page into
-deploy-manifest.json. NAME is lower-case words joined by -, and becomes its address.
+Creates a post or a demo in both languages and registers it in deploy-manifest.json. NAME consists of
+lowercase words joined by hyphens, and becomes part of the URL.
 
-  post   content/posts/{en,ja}/NAME.mdx, with the receipt of a run
-  demo   content/demos/NAME/ with Bosatsu sources that work and a batch, content/notes/{en,ja}/NAME.mdx,
+  post   content/posts/{en,ja}/NAME.mdx, showing the receipt of a run
+  demo   content/demos/NAME/ with working Bosatsu sources and a batch, content/notes/{en,ja}/NAME.mdx,
          and the run NAME/sample
 
-  --run ID   the run that the post shows first; the manifest's first one when left out
+  --run ID   the run that the post shows (default: the first run in the manifest)
 
-Exit status: 0 made; 2 nothing was made.`;
+Exit codes: 0 created; 2 nothing was created.`;
 
 process.exitCode = await makeNew();
 
@@ -37,7 +37,7 @@ async function makeNew(): Promise<number> {
   if ((kind !== "post" && kind !== "demo") || rest.length > 0) return refuse(usage);
   if (!/^[a-z][a-z0-9]*(-[a-z0-9]+)*$/.test(name)) {
     return refuse(
-      `new: a name is lower-case words joined by -, such as fruit-shelf; not "${name}".`,
+      `new: "${name}" is not a valid name. Use lowercase words joined by hyphens, such as fruit-shelf.`,
     );
   }
   const { manifest } = await readManifest();
@@ -46,7 +46,9 @@ async function makeNew(): Promise<number> {
   if (typeof plan === "string") return refuse(plan);
   const taken = [...plan.files.keys()].filter((file) => existsSync(inRoot(file)));
   if (taken.length > 0)
-    return refuse(`new: ${taken.join(", ")} is there already. Nothing was made.`);
+    return refuse(
+      `new: ${taken.join(", ")} already exists. Choose another name. Nothing was created.`,
+    );
   await write(plan);
   say(kind === "post" ? postNext(name) : demoNext(name));
   return 0;
@@ -58,13 +60,14 @@ async function planPost(
   manifest: Manifest,
 ): Promise<Plan | string> {
   const run = manifest.runs.find((each) => id === undefined || each.id === id);
-  if (run === undefined) return `new: no run is called ${id ?? ""}; ${manifestPath} lists them.`;
+  if (run === undefined)
+    return `new: unknown run ${id ?? ""}. See ${manifestPath} for the run IDs.`;
   return postPlan(name, { run, date: new Date().toISOString().slice(0, 10) }, manifest);
 }
 
 async function planDemo(name: string, manifest: Manifest): Promise<Plan | string> {
   if (manifest.runs.some(({ id }) => id.startsWith(`${name}/`))) {
-    return `new: ${manifestPath} has runs of ${name} already. Nothing was made.`;
+    return `new: ${manifestPath} already has runs under ${name}. Choose another name. Nothing was created.`;
   }
   return demoPlan(name, (await lastOrder()) + 1, manifest);
 }
@@ -92,14 +95,14 @@ async function write({ files, manifest }: Plan): Promise<void> {
 
 function postNext(name: string): string {
   return `
-Write it in both languages; \`npm run dev\` shows it at /en/blog/${name}/ as you write.`;
+Write the post in both languages. \`npm run dev\` previews it at /en/blog/${name}/.`;
 }
 
 function demoNext(name: string): string {
   return `
-1. \`npm run dev\` shows it at /en/demos/${name}/, and runs it again whenever you change a source.
-2. \`npm run accept -- ${name}/sample\` takes its result in, once it is what you mean.
-3. \`npm run build\` then makes the site with it.`;
+1. \`npm run dev\` previews the demo at /en/demos/${name}/ and reruns it when a source changes.
+2. \`npm run accept -- ${name}/sample\` accepts its result.
+3. \`npm run build\` builds the site with it.`;
 }
 
 function refuse(message: string): number {

@@ -8,14 +8,15 @@ import { inRoot } from "./paths.ts";
 
 const usage = `npm run pack
 
-Makes build/packages/yichus-VERSION.tgz and evenly-VERSION.tgz, to be installed with npm anywhere:
-bundled, without TypeScript, each with its README, an example, a manual page and the licences of what
-is inside. Try one: npm install ./build/packages/yichus-0.1.0.tgz
-Makes receipts-VERSION.tgz too, the engine for any program, and receipts-astro-VERSION.tgz, its integration for a
-site that Astro builds.
-Where RECEIPTS_REPOSITORY or GitHub's variables give the repository's address, the packages link to it.
+Builds four npm packages into build/packages/: yichus, evenly, receipts and receipts-astro (the Astro
+integration). Each is bundled as JavaScript and includes a README assembled from docs/ and the licences of
+the bundled code. yichus and evenly also include an example and a man page.
 
-Exit status: 0 made; anything else, not.`;
+To install one: npm install ./build/packages/yichus-0.1.0.tgz
+
+The packages link to the repository if RECEIPTS_REPOSITORY or GitHub Actions provides its URL.
+
+Exit codes: 0 built; any other code means failure.`;
 
 const { values } = readArguments("pack", {
   options: { help: { type: "boolean", short: "h", default: false } },

@@ -10,13 +10,13 @@ const programs = [
   ...[chromium, firefox].map((browser) => ({
     ...browser,
     here: () => findBrowser(browser) !== undefined,
-    tests: "the site in it",
+    tests: "the site in that browser",
   })),
   {
     name: "hledger",
     packages: ["hledger"],
     here: () => spawnSync("hledger", ["--version"]).status === 0,
-    tests: "what evenly exports for it",
+    tests: "evenly's export to it",
   },
   {
     name: "Beancount",
@@ -54,15 +54,15 @@ const programs = [
 export async function installTestPrograms(): Promise<void> {
   const missing = programs.filter(({ here }) => !here());
   const groups = missing.map(({ packages }) => packages);
-  if (missing.length > 0) say(`Installing what the tests need: ${groups.flat().join(", ")}.`);
+  if (missing.length > 0) say(`Installing test dependencies: ${groups.flat().join(", ")}.`);
   await installPackages(groups);
   // A test starts one of its own; Debian starts one for the whole machine.
   if (groups.flat().includes("pgbouncer")) await endService("pgbouncer");
   for (const each of missing.filter(({ here }) => !here())) {
-    say(`There is no ${each.name}: ${each.tests} is not tested.`);
+    say(`${each.name} was not found, so ${each.tests} is not tested.`);
   }
   if (findNginx() !== undefined) return;
-  say("Unpacking nginx into build/debian, to try the site on it.");
+  say("Unpacking nginx into build/debian to test the site on it.");
   await unpackPackages(unpackedNginx, ["nginx", "nginx-common"]);
-  if (findNginx() === undefined) say("There is no nginx: the site is not tried on it.");
+  if (findNginx() === undefined) say("nginx was not found, so the site is not tested on it.");
 }

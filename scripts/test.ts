@@ -96,7 +96,8 @@ async function runTests(
 function summarise(runners: readonly Tested[], skipsFail: boolean): number {
   for (const { output, report, status } of runners) {
     if (output !== "") say(output);
-    if (report === undefined) complain(`test: a runner ended with ${status} and left no report.`);
+    if (report === undefined)
+      complain(`test: a test runner exited with code ${status} and wrote no report.`);
   }
   const reports = runners.flatMap(({ report }) => report ?? []);
   const { unlistedSkips, line } = tally(reports, inRoot(), skipsFail ? thisMachine() : undefined);

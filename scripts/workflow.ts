@@ -7,17 +7,17 @@ import { readArguments } from "./arguments.ts";
 import { dryRun } from "./workflow/dry-run.ts";
 import { workflowNames } from "./workflow/workflow-file.ts";
 
-const usage = `npm run workflow [-- NAME.yml] [-- --job JOB] [--shards LIST] [--live PLACE] [--keep]
+const usage = `npm run workflow [-- NAME.yml] [-- --job JOB] [--shards LIST] [--live URL|DIR] [--keep]
 
-Does on this machine what a workflow of .github/workflows does (deploy.yml when none is named): the
-same steps, in fresh clones of the last commit. Jobs that sign, deploy or write at GitHub are left out.
+Runs a workflow from .github/workflows (default deploy.yml) on this machine, in fresh clones of the last
+commit. Jobs that sign, deploy or write to GitHub are skipped.
 
-  --job JOB      only this job; repeatable
-  --shards LIST  as the variable RECEIPTS_SHARDS, such as '["1/2", "2/2"]'
-  --live PLACE   a folder or an address that stands for the live site; an empty one when left out
-  --keep         leave the clones and what the jobs handed on, and say where
+  --job JOB       run only this job; repeatable
+  --shards LIST   the value of RECEIPTS_SHARDS, such as '["1/2", "2/2"]'
+  --live URL|DIR  a stand-in for the live site (default: an empty directory)
+  --keep          keep the clones and job artifacts, and print their location
 
-Exit status: 0 every job that can run here did well; 1 one did not; 2 there is no such workflow.`;
+Exit codes: 0 every job that can run locally passed; 1 a job failed; 2 unknown workflow.`;
 
 const { values, positionals } = readArguments("workflow", {
   allowPositionals: true,
@@ -34,7 +34,9 @@ const [name = "deploy.yml"] = positionals;
 if (values.help) {
   say(usage);
 } else if (positionals.length > 1 || !workflowNames().includes(name)) {
-  complain(`workflow: there is no ${name}; there are ${workflowNames().join(", ")}.`);
+  complain(
+    `workflow: unknown workflow ${name}. Available workflows: ${workflowNames().join(", ")}.`,
+  );
   process.exitCode = 2;
 } else {
   process.exitCode = run(name);
@@ -62,7 +64,7 @@ function run(file: string): number {
     for (const [job, result] of results) say(`${result.padEnd(14)} ${job}`);
     return [...results.values()].includes("failure") ? 1 : 0;
   } finally {
-    if (values.keep) say(`Everything is in ${scratch}`);
+    if (values.keep) say(`The clones and artifacts are in ${scratch}`);
     else rmSync(scratch, { recursive: true, force: true });
   }
 }

@@ -99,7 +99,7 @@ const failures: readonly (readonly [string, Part["measure"], unknown])[] = [
   [
     "a clock that stood still",
     () => found(0),
-    { why: "failed", detail: "a round gave 0: more rounds, or a quieter machine" },
+    { why: "failed", detail: "a round measured 0: use more rounds or a quieter machine" },
   ],
   [
     "anything else",

@@ -18,7 +18,10 @@ export async function outcomeOf(part: Part, asked: number): Promise<PartOutcome>
     // A clock that stood still, or noise that is larger than what is measured.
     const wrong = amounts.find((amount) => !(amount > 0 && Number.isFinite(amount)));
     if (wrong === undefined) return found;
-    return { why: "failed", detail: `a round gave ${wrong}: more rounds, or a quieter machine` };
+    return {
+      why: "failed",
+      detail: `a round measured ${wrong}: use more rounds or a quieter machine`,
+    };
   } catch (error) {
     if (error instanceof Missing) return { why: error.why, detail: null };
     return { why: "failed", detail: error instanceof Error ? error.message : String(error) };

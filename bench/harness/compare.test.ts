@@ -64,7 +64,7 @@ test("what is slower is named with both ratios", () => {
     benchmark(figure("language/a", { median: 20 }), figure("language/b", before)),
   );
   expect(comparisonText(compared).split("\n")).toEqual([
-    "slower language/a: 10× was, 20× is (a figure; up to 1.5 times is within the spread)",
+    "slower language/a: was 10×, now 20× (a figure; a factor of up to 1.5 is within the spread)",
     "2 compared: 1 slower by more than the spread, 0 faster",
   ]);
 });

@@ -58,7 +58,7 @@ export function compare(before: Benchmark, after: Benchmark): Comparison {
 export function comparisonText({ compared, worse, better, lost }: Comparison): string {
   const line = (word: string) => (change: Change) => {
     const { id, title, before, after, allowed } = change;
-    return `${word} ${id}: ${ratioText(before)} was, ${ratioText(after)} is (${title}; up to ${amountText(allowed)} times is within the spread)`;
+    return `${word} ${id}: was ${ratioText(before)}, now ${ratioText(after)} (${title}; a factor of up to ${amountText(allowed)} is within the spread)`;
   };
   return [
     ...worse.map(line("slower")),

@@ -38,7 +38,10 @@ export async function measureAll(
     const outcomes = await outcomesOf(subject, wanted, { rounds, watcher });
     for (const part of parts) {
       const outcome = wanted.includes(part)
-        ? (outcomes.get(part.name) ?? { why: "failed" as const, detail: "it did not end" })
+        ? (outcomes.get(part.name) ?? {
+            why: "failed" as const,
+            detail: "the measurement did not finish",
+          })
         : { why: "quick" as const, detail: null };
       figures.push(...figuresOf(subject, part, outcome));
       curves.push(...curvesOf(subject, part, outcome));

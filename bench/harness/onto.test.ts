@@ -44,5 +44,5 @@ test("of several commits none is clean", () => {
 
 test("figures of two machines are not put together", () => {
   const machine = { ...earlier.machine, processors: earlier.machine.processors + 1 };
-  expect(onto(earlier, { ...earlier, machine })).toMatch(/another machine/);
+  expect(onto(earlier, { ...earlier, machine })).toMatch(/a different machine/);
 });

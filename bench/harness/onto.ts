@@ -9,7 +9,7 @@ type Named = Pick<Benchmark["figures"][number], "id" | "subject">;
  */
 export function onto(earlier: Benchmark, now: Benchmark): Benchmark | string {
   if (!isDeepStrictEqual(earlier.machine, now.machine)) {
-    return "what it was measured on is another machine, or has another Node or PostgreSQL";
+    return "it was measured on a different machine, or with a different Node or PostgreSQL version";
   }
   const sameCommit = isDeepStrictEqual(earlier.commit, now.commit);
   return {

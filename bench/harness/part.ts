@@ -58,7 +58,7 @@ export function paired(
 ): readonly Sample[] {
   const pairs = (values ?? []).map((value, round) => ({ value, reference: references?.[round] }));
   return pairs.map(({ value, reference }) => {
-    if (reference === undefined) throw new Error("a round has no reference");
+    if (reference === undefined) throw new Error("a round has no baseline");
     return { value, reference };
   });
 }

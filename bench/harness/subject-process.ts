@@ -11,7 +11,7 @@ import { partsOf } from "./subjects.ts";
 const [wanted, rounds, ...names] = process.argv.slice(2);
 const subject = benchmarkSubjects.find((each) => each === wanted);
 if (subject === undefined || process.send === undefined) {
-  throw new Error("this is started by bench.ts");
+  throw new Error("this module must be started by bench.ts");
 }
 // Nobody would hear the rest.
 process.once("disconnect", () => process.exit(1));

@@ -32,7 +32,7 @@ export async function chosenBy(names: readonly string[]): Promise<readonly Chose
   const stranger = names.find((name) => !namesOf(all).includes(name));
   if (stranger !== undefined) {
     const known = namesOf(await load(benchmarkSubjects));
-    return `"${stranger}" is no subject; there are: ${known.join(" ")}`;
+    return `unknown subject "${stranger}". Available subjects: ${known.join(" ")}`;
   }
   const isWanted = (subject: string, part: string) =>
     names.length === 0 || names.includes(subject) || names.includes(`${subject}/${part}`);

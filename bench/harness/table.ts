@@ -4,7 +4,7 @@ import { amountIn, ratioText, targetText } from "@receipts/formats/site/benchmar
 /** Formats the figures as a table for a terminal. */
 export function figureTable(figures: readonly BenchmarkFigure[]): string {
   const lines = [
-    ["figure", "measured", "reference", "ratio", "target", ""],
+    ["figure", "measured", "baseline", "ratio", "target", ""],
     ...figures.map((figure) => [figure.title.en, ...cellsOf(figure)]),
   ];
   const widths = (lines[0] ?? []).map((_, column) =>

@@ -17,7 +17,7 @@ export function installWhereUsed(folder: string, what: string): string {
   const lock = readFileSync(inRoot(folder, "package-lock.json"), "utf8");
   if (existsSync(marker) && readFileSync(marker, "utf8") === lock) return packages;
   say(
-    `Installing ${what} into ${folder}/node_modules (once; the two README commands leave it out).`,
+    `Installing ${what} into ${folder}/node_modules (first use only; the build and the tests do not need it).`,
   );
   const { status } = spawnSync("npm", ["ci"], { cwd: inRoot(folder), stdio: "inherit" });
   if (status !== 0)

@@ -32,6 +32,6 @@ test("an override decides, wherever it stands", () => {
   const lock = { packages: { "": { devDependencies: { a: "1.0.0", b: "latest" } } } };
   expect(movingRequests(lock, { overrides: { b: "2.0.0" } })).toEqual([]);
   expect(movingRequests(lock, { overrides: { b: "$a", c: { d: "beta" } } })).toEqual([
-    'overrides asks for d by "beta"',
+    'overrides requests d as "beta"',
   ]);
 });

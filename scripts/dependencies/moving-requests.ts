@@ -47,7 +47,7 @@ export function movingRequests(lock: unknown, manifest: unknown): readonly strin
   );
   return [...inPackages, ...within(overrides)]
     .filter(([, , request]) => moves(request))
-    .map(([by, name, request]) => `${by} asks for ${name} by ${JSON.stringify(request)}`);
+    .map(([by, name, request]) => `${by} requests ${name} as ${JSON.stringify(request)}`);
 }
 
 function within(overrides: Overrides): readonly (readonly [string, string, string])[] {

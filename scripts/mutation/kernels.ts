@@ -178,7 +178,7 @@ export type KernelOnDisk = {
 /** Reads a kernel's files. Throws when no kernel has this name, or nothing matches a pattern. */
 export function readKernel(name: string): KernelOnDisk {
   const kernel = kernels.find((each) => each.name === name);
-  if (kernel === undefined) throw new Error(`there is no kernel "${name}"`);
+  if (kernel === undefined) throw new Error(`unknown mutation target "${name}"`);
   const mutants: Mutant[] = [];
   const files = new Map<string, Instrumented>();
   for (const file of matching(kernel.files)) {

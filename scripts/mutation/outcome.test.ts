@@ -29,23 +29,23 @@ const reasonFor = (code: string, file = "k.ts") => ({
 describe("what became of the faults of a kernel", () => {
   test("they are counted by how they were noticed", () => {
     const outcome = outcomeOf(kernel, [reached(0, 1, 2), noticed(0), noticed(2, "timed out")], []);
-    expect(outcomeText(outcome)).toBe("k: 3 faults, 1 killed, 1 endless, 1 survived");
+    expect(outcomeText(outcome)).toBe("k: 3 mutants, 1 killed, 1 timed out, 1 survived");
     expect(problemsOf(outcome)).toEqual([
       "k.ts:2: - → +: no test fails",
-      "k: 66.7 % of the faults are noticed, which is less than 90 %",
+      "k: 66.7% of the mutants are detected, below the minimum of 90%",
     ]);
   });
 
   test("one that no test runs through is told apart", () => {
     const [problem] = problemsOf(outcomeOf(kernel, [reached(0), noticed(0), noticed(2)], []));
-    expect(problem).toBe("k.ts:2: - → +: no test runs through it");
+    expect(problem).toBe("k.ts:2: - → +: no test covers it");
   });
 
   test("one with a reason is no problem by itself, wherever its line stands by now", () => {
     const reasons = [reasonFor("const g = () => a - b;"), reasonFor("elsewhere", "other.ts")];
     const outcome = outcomeOf(kernel, [noticed(0), noticed(2)], reasons);
     expect(problemsOf(outcome)).toEqual([
-      "k: 66.7 % of the faults are noticed, which is less than 90 %",
+      "k: 66.7% of the mutants are detected, below the minimum of 90%",
     ]);
   });
 
@@ -53,7 +53,7 @@ describe("what became of the faults of a kernel", () => {
     const reasons = [reasonFor("const g = () => a - b;")];
     const outcome = outcomeOf(kernel, [noticed(0), noticed(1), noticed(2)], reasons);
     expect(problemsOf(outcome)).toEqual([
-      "survivors.json gives a reason for what does not survive: k.ts: - → + in: const g = () => a - b;",
+      "survivors.json lists a mutant that does not survive. Remove this entry: k.ts: - → + in: const g = () => a - b;",
     ]);
   });
 });

@@ -105,13 +105,15 @@ export function problemsOf({ kernel, faults, survivors, stale }: Outcome): reado
     ...survivors
       .filter(({ reason }) => reason === undefined)
       .map(({ mutant: { file, line, before, after }, isReached }) => {
-        const why = isReached ? "no test fails" : "no test runs through it";
+        const why = isReached ? "no test fails" : "no test covers it";
         return `${file}:${line}: ${oneLine(before)} → ${oneLine(after)}: ${why}`;
       }),
-    ...stale.map((key) => `survivors.json gives a reason for what does not survive: ${key}`),
+    ...stale.map(
+      (key) => `survivors.json lists a mutant that does not survive. Remove this entry: ${key}`,
+    ),
     ...(share < noticedMin
       ? [
-          `${kernel}: ${share.toFixed(1)} % of the faults are noticed, which is less than ${noticedMin} %`,
+          `${kernel}: ${share.toFixed(1)}% of the mutants are detected, below the minimum of ${noticedMin}%`,
         ]
       : []),
   ];
@@ -133,5 +135,5 @@ export function writeRow(outcome: Outcome, names: readonly string[]): void {
 
 /** Returns the counts as one line. */
 export function outcomeText({ kernel, faults, killed, endless, survivors }: Outcome): string {
-  return `${kernel}: ${faults} faults, ${killed} killed, ${endless} endless, ${survivors.length} survived`;
+  return `${kernel}: ${faults} mutants, ${killed} killed, ${endless} timed out, ${survivors.length} survived`;
 }

@@ -34,7 +34,7 @@ Object.assign(globalThis, {
     tick(of: number): void {
       turns.all += 1;
       if (of > turns.longest) turns.longest = of;
-      if (isEndless()) throw new Error("this does not end");
+      if (isEndless()) throw new Error("the mutant timed out");
     },
   },
 });
@@ -82,7 +82,7 @@ afterEach(async ({ task }) => {
     noticed.add(number);
     writeTrial(trials, { kind: "noticed", number, how, test });
     // A test that fails from now on, with or without a fault, would notice anything.
-    if (await fails(run)) throw new Error(`fault ${number} outlives the test: ${test}`);
+    if (await fails(run)) throw new Error(`mutant ${number} survives the test: ${test}`);
   }
 });
 

@@ -53,7 +53,7 @@ async function load(page: Page): Promise<void> {
   const { exceptionDetails } = await session.send("Runtime.evaluate", { expression: source });
   await session.detach();
   if (exceptionDetails !== undefined)
-    throw new Error(`axe does not load: ${exceptionDetails.text}`);
+    throw new Error(`axe failed to load: ${exceptionDetails.text}`);
 }
 
 /** Lists each violated rule with the elements that break it, and each rule that axe gave up on with an error. */

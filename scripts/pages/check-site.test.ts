@@ -46,7 +46,7 @@ const rows: readonly (readonly [string, Readonly<Record<string, string | null>>,
       "en/blog/b/index.html": '<a href="../../runs/a/one/#x">one</a>',
       "en/runs/a/one/index.html": '<p id="x">1</p>',
     },
-    "en/blog/b/index.html names a/one, whose row in the manifest does not list blog/b",
+    "en/blog/b/index.html shows a/one, whose manifest entry does not list blog/b",
   ],
   [
     "a post about a run whose row does not know of it",
@@ -55,37 +55,37 @@ const rows: readonly (readonly [string, Readonly<Record<string, string | null>>,
       "en/blog/index.html": link("en"),
       "en/audit/index.html": link("en"),
     },
-    "en/blog/b/index.html names a/one, whose row in the manifest does not list blog/b",
+    "en/blog/b/index.html shows a/one, whose manifest entry does not list blog/b",
   ],
   [
     "a dead link",
     { "index.html": `<a href="${base}en/nowhere/">x</a>` },
-    "index.html leads to /receipts/en/nowhere/: there is no file en/nowhere/index.html",
+    "index.html links to /receipts/en/nowhere/: en/nowhere/index.html does not exist",
   ],
   [
     "a missing anchor",
     { "index.html": `<a href="${base}en/demos/a/#there">x</a>` },
-    "index.html leads to /receipts/en/demos/a/#there: no element of en/demos/a/index.html has the id there",
+    "index.html links to /receipts/en/demos/a/#there: no element of en/demos/a/index.html has the id there",
   ],
   [
     "a link past the base",
     { "index.html": '<a href="/en/demos/a/">x</a>' },
-    "index.html leads to /en/demos/a/: it leaves the site, which begins at /receipts/",
+    "index.html links to /en/demos/a/: the target is outside the base path /receipts/",
   ],
   [
     "a missing picture among several",
     { "index.html": `<img srcset="${base}a.png 1x, ${base}b.png 2x">` },
-    "index.html leads to /receipts/b.png: there is no file b.png",
+    "index.html links to /receipts/b.png: b.png does not exist",
   ],
   [
     "a missing font",
     { "_astro/text.woff2": null },
-    "_astro/style.css loads ./text.woff2: there is no file _astro/text.woff2",
+    "_astro/style.css loads ./text.woff2: _astro/text.woff2 does not exist",
   ],
   [
     "a script from elsewhere",
     { "index.html": '<script src="https://elsewhere.example/a.js"></script>' },
-    "index.html loads https://elsewhere.example/a.js from another place",
+    "index.html loads https://elsewhere.example/a.js from another origin",
   ],
   [
     "an id twice",
@@ -95,32 +95,32 @@ const rows: readonly (readonly [string, Readonly<Record<string, string | null>>,
   [
     "a page that does not name the run whose row lists it",
     { "en/demos/a/index.html": '<h1 id="here">a</h1>', "en/index.html": link("en") },
-    "en/demos/a/index.html does not name a/one, whose row in the manifest lists it",
+    "en/demos/a/index.html does not show a/one, whose manifest entry lists this page",
   ],
   [
     "a page that a row lists and nobody made",
     { "ja/demos/a/index.html": null, "ja/audit/index.html": link("ja") },
-    "ja/demos/a/index.html is missing: the manifest's row of a/one lists it",
+    "ja/demos/a/index.html is missing, but the manifest entry of a/one lists it",
   ],
   [
     "a run that only its own page names",
     { "ja/demos/a/index.html": "nothing" },
-    "ja/runs/a/one/index.html is the page of a run that no other page names",
+    "ja/runs/a/one/index.html is the page of a run that no other page shows",
   ],
   [
     "a run without a page",
     { "ja/runs/a/one/index.html": null, "ja/demos/a/index.html": "nothing" },
-    "ja/runs/a/one/index.html is missing: the page of a run",
+    "ja/runs/a/one/index.html is missing: every run needs its own page",
   ],
   [
     "a page left of a run that is gone",
     { "en/runs/a/two/index.html": "" },
-    "en/runs/a/two/index.html is the page of a/two, which is no run of the manifest",
+    "en/runs/a/two/index.html is the page of a/two, which is not in the manifest",
   ],
   [
     "an article without a run",
     { "en/blog/b/index.html": "words" },
-    "en/blog/b/index.html tells of results, but names no run",
+    "en/blog/b/index.html describes results, but shows no run",
   ],
 ];
 
@@ -134,10 +134,10 @@ test.each(rows)("%s is found, with its file", (_, changes, problem) => {
 
 test("a missing script is found in the pages and in the scripts that load it", () => {
   expect(found({ "_astro/page.js": null, "_astro/other.js": null })).toEqual([
-    "en/runs/a/one/index.html leads to /receipts/_astro/page.js: there is no file _astro/page.js",
+    "en/runs/a/one/index.html links to /receipts/_astro/page.js: _astro/page.js does not exist",
   ]);
   expect(found({ "_astro/other.js": null })).toEqual([
-    "_astro/page.js loads ./other.js: there is no file _astro/other.js",
-    "_astro/page.js loads /receipts/_astro/other.js: there is no file _astro/other.js",
+    "_astro/page.js loads ./other.js: _astro/other.js does not exist",
+    "_astro/page.js loads /receipts/_astro/other.js: _astro/other.js does not exist",
   ]);
 });

@@ -45,18 +45,18 @@ function referenceProblems(site: Site, file: string, page: MadePage): readonly S
     // Most references are line numbers, which lead to their own line.
     if (/^#[\w.-]+$/.test(reference) && ids.has(reference.slice(1))) return [];
     const problem = problemWith(site, page, reference);
-    return problem === undefined ? [] : [`leads to ${reference}: ${problem}`];
+    return problem === undefined ? [] : [`links to ${reference}: ${problem}`];
   });
   return [...problems, ...loadedFromElsewhere(page)].map((sentence) => ({ file, sentence }));
 }
 
 function problemWith(site: Site, page: MadePage, reference: string): string | undefined {
   if (/^(https?:|mailto:|data:)/.test(reference)) return undefined;
-  if (!URL.canParse(reference, `http://localhost${page.address}`)) return "this is no address";
+  if (!URL.canParse(reference, `http://localhost${page.address}`)) return "invalid URL";
   const { pathname, hash } = new URL(reference, `http://localhost${page.address}`);
-  if (!pathname.startsWith(site.base)) return `it leaves the site, which begins at ${site.base}`;
+  if (!pathname.startsWith(site.base)) return `the target is outside the base path ${site.base}`;
   const name = fileOf(site.base, decodeURIComponent(pathname));
-  if (!site.files.has(name)) return `there is no file ${name}`;
+  if (!site.files.has(name)) return `${name} does not exist`;
   const target = site.pages.get(name);
   if (hash === "" || target === undefined) return undefined;
   const id = decodeURIComponent(hash.slice(1));
@@ -69,7 +69,7 @@ function loadedFromElsewhere({ html }: MadePage): readonly string[] {
     ...html.matchAll(
       /<link\b[^>]*rel="(?:stylesheet|preload|modulepreload|icon)"[^>]*href="(https?:[^"]*)"/g,
     ),
-  ].map((match) => `loads ${match[1]} from another place`);
+  ].map((match) => `loads ${match[1]} from another origin`);
 }
 
 function idsTwice(file: string, { ids }: MadePage): readonly SiteProblem[] {
@@ -90,7 +90,7 @@ function assetProblems({ folder, base, files }: Site): readonly SiteProblem[] {
         .filter(([, name]) => !files.has(name))
         .map(([reference, name]) => ({
           file,
-          sentence: `loads ${reference}: there is no file ${name}`,
+          sentence: `loads ${reference}: ${name} does not exist`,
         }));
     });
 }
@@ -141,11 +141,11 @@ function runProblems({ base, pages }: Site, runs: readonly ShownRun[]): readonly
 
 function unshown(named: Named, language: string, { id }: ShownRun): readonly SiteProblem[] {
   const own = `${language}/runs/${id}/index.html`;
-  if (!named.has(own)) return [{ file: own, sentence: "is missing: the page of a run" }];
+  if (!named.has(own)) return [{ file: own, sentence: "is missing: every run needs its own page" }];
   const isShown = [...named].some(
     ([file, ids]) => file !== own && file.startsWith(`${language}/`) && ids.has(id),
   );
-  return isShown ? [] : [{ file: own, sentence: "is the page of a run that no other page names" }];
+  return isShown ? [] : [{ file: own, sentence: "is the page of a run that no other page shows" }];
 }
 
 function notOnItsPages(named: Named, language: string, run: ShownRun): readonly SiteProblem[] {
@@ -153,10 +153,10 @@ function notOnItsPages(named: Named, language: string, run: ShownRun): readonly 
     const file = `${language}/${page}/index.html`;
     const ids = named.get(file);
     if (ids === undefined) {
-      return [{ file, sentence: `is missing: the manifest's row of ${run.id} lists it` }];
+      return [{ file, sentence: `is missing, but the manifest entry of ${run.id} lists it` }];
     }
     if (ids.has(run.id)) return [];
-    return [{ file, sentence: `does not name ${run.id}, whose row in the manifest lists it` }];
+    return [{ file, sentence: `does not show ${run.id}, whose manifest entry lists this page` }];
   });
 }
 
@@ -166,7 +166,7 @@ function notInItsRow(named: Named, language: string, run: ShownRun): readonly Si
     const [, its, page = ""] =
       /^(\w+)\/((?:blog|demos|notes)\/[^/]+)\/index\.html$/.exec(file) ?? [];
     if (its !== language || !ids.has(run.id) || run.pages.includes(page)) return [];
-    return [{ file, sentence: `names ${run.id}, whose row in the manifest does not list ${page}` }];
+    return [{ file, sentence: `shows ${run.id}, whose manifest entry does not list ${page}` }];
   });
 }
 
@@ -177,11 +177,11 @@ function pageWithoutRun(
 ): readonly SiteProblem[] {
   const id = /^(?:en|ja)\/runs\/(.+)\/index\.html$/.exec(file)?.[1];
   if (id !== undefined && !ids.has(id)) {
-    return [{ file, sentence: `is the page of ${id}, which is no run of the manifest` }];
+    return [{ file, sentence: `is the page of ${id}, which is not in the manifest` }];
   }
   const tellsOfResults = /^(?:en|ja)\/(?:blog|demos)\/[^/]+\/index\.html$/.test(file);
   if (!tellsOfResults || itsRuns.size > 0) return [];
-  return [{ file, sentence: "tells of results, but names no run" }];
+  return [{ file, sentence: "describes results, but shows no run" }];
 }
 
 function runsNamedBy(base: string, { address, references }: MadePage): ReadonlySet<string> {

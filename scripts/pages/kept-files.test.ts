@@ -132,7 +132,7 @@ describe("the files of earlier deploys", () => {
   });
 
   test.for([
-    ["a changed file", { digest: { sha256: "0".repeat(64) } }, "is not the file that its"],
+    ["a changed file", { digest: { sha256: "0".repeat(64) } }, "does not match its digest"],
     ["a missing file", { name: "_astro/nowhere.js" }, "_astro/nowhere.js is missing"],
   ] as const)("are left out with %s, and the build goes on and says so", async (row) => {
     const [name, change, sentence] = row;

@@ -43,7 +43,7 @@ export async function keepFiles(
     }
   } catch (error) {
     const why = error instanceof Error ? error.message : String(error);
-    tell(`Not all files of earlier deploys are kept for pages that are still open: ${why}`);
+    tell(`Could not keep all scripts and styles of earlier deploys: ${why}`);
   }
   return kept;
 }
@@ -73,7 +73,7 @@ async function readFrom(
   const bytes = await place.read(name);
   if (bytes === undefined) throw new Error(`${name} is missing`);
   if (sha256(Buffer.from(bytes)) !== digest.sha256) {
-    throw new Error(`${name} is not the file that its execution.json lists`);
+    throw new Error(`${name} does not match its digest in execution.json`);
   }
   return [name, bytes];
 }

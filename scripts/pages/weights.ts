@@ -70,12 +70,12 @@ export function overweight({ pages, parts }: Weights): readonly string[] {
     ...pages.flatMap((page) =>
       kinds.flatMap((kind) =>
         page[kind] > budget[kind]
-          ? [`${page.page}: ${kind} ${page[kind]}, and ${budget[kind]} is the budget`]
+          ? [`${page.page}: ${kind} ${page[kind]} exceeds the budget of ${budget[kind]}`]
           : [],
       ),
     ),
     ...parts.flatMap(({ part, bytes, bytesMax }) =>
-      bytes > bytesMax ? [`${part}: ${bytes} bytes, and ${bytesMax} is the budget`] : [],
+      bytes > bytesMax ? [`${part}: ${bytes} bytes exceeds the budget of ${bytesMax}`] : [],
     ),
   ];
 }

@@ -34,9 +34,7 @@ process.exitCode = await rerun().catch((problem: unknown) => {
 async function rerun(): Promise<number> {
   const program = findProgram();
   if (program === undefined) {
-    complain(
-      `${name} is not installed: README.md beside this program has the line that brings it.`,
-    );
+    complain(`${name} is not installed. See README.md in this archive for the install command.`);
     return 2;
   }
   say(`${run.id}: ${run.command.join(" ")}`);
@@ -60,8 +58,7 @@ async function rerun(): Promise<number> {
       ["stderr.txt", stderr] as const,
     ]);
     const differing = [...made].filter(([file, bytes]) => !isSame(file, bytes));
-    if (status !== run.exitCode)
-      say(`differs     exit status ${status}, published ${run.exitCode}`);
+    if (status !== run.exitCode) say(`differs     exit code ${status}, published ${run.exitCode}`);
     if (differing.length === 0 && status === run.exitCode) {
       rmSync(scratch, { recursive: true, force: true });
       say("same bytes");
@@ -102,8 +99,8 @@ function isSame(file: string, made: Buffer | undefined): boolean {
   const line = before?.findIndex((each, at) => each !== after?.[at]) ?? 0;
   const at = line === -1 ? (before?.length ?? 0) : line;
   say(`differs     ${file}, line ${at + 1}`);
-  say(`  published  ${before?.[at] ?? "(its end)"}`);
-  say(`  here       ${after?.[at] ?? "(its end)"}`);
+  say(`  published  ${before?.[at] ?? "(end of file)"}`);
+  say(`  here       ${after?.[at] ?? "(end of file)"}`);
   return false;
 }
 

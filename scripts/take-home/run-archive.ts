@@ -64,18 +64,18 @@ function readme(run: Run, version: string): string {
   const server = run.requires.includes("postgres") ? "It also needs PostgreSQL 15 or newer.\n" : "";
   return `# ${titleOf(run)}
 
-This is the run \`${run.id}\` of a published site: \`inputs/\` is what it was given, \`expected/\` what it
-gave. It was made by
+This archive contains the run \`${run.id}\` of a published site. \`inputs/\` has its inputs and \`expected/\` its
+outputs. The command was:
 
     ${run.command.join(" ")}
 
-To run it again on any machine with Node 20 or newer and npm, put this archive and \`${packageFile}\`, which
-lies in \`programs/\` on the same site, into one folder, and type there:
+To rerun it on any machine with Node 20 or newer and npm, download \`${packageFile}\` from \`programs/\` on
+the same site into the directory that has this archive, and run:
 
     npx --yes --package=./${packageFile} --package=./${runFile} rerun
 
-${server}It says of each file whether the bytes are the same, and ends with "same bytes" when all are. Where
-\`${program}\` is installed already, \`node rerun.mjs\` in this folder does the same.
+${server}The rerun compares each output with the published one, and prints "same bytes" last if all match. If
+\`${program}\` is already installed, \`node rerun.mjs\` in this directory does the same.
 
 \`program.json\` has the digest of the \`${program}\` build that produced \`expected/\`. With any other build, the
 rerun reports that the program differs, and still compares the outputs.

@@ -168,7 +168,7 @@ function contextOf({ options, results, handed, outputs, matrix = {} }: Sources):
       if (kind === "needs") return neededBy(first, rest, { results, handed });
       if (kind === "steps") return outputs.get(first)?.outputs[rest.slice(1).join(".")] ?? "";
       const value = matrix[name] ?? names[name];
-      if (value === undefined) throw new Error(`${name} is not known outside of GitHub`);
+      if (value === undefined) throw new Error(`${name} is not available outside GitHub`);
       return value;
     },
     call(name, [first]) {
@@ -176,7 +176,7 @@ function contextOf({ options, results, handed, outputs, matrix = {} }: Sources):
       if (name === "cancelled") return false;
       if (name === "failure") return [...results.values()].includes("failure");
       if (name === "fromJSON") return JSON.parse(String(first));
-      throw new Error(`${name}() is not known outside of GitHub`);
+      throw new Error(`${name}() is not available outside GitHub`);
     },
   };
 }

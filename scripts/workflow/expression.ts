@@ -16,11 +16,11 @@ const tokenPattern = /'(?:[^']|'')*'|[\w.*-]+|&&|\|\||[!=]=|[!(),]/g;
 export function evaluated(text: string, context: Context): Value {
   const tokens = text.match(tokenPattern) ?? [];
   if (text.replaceAll(tokenPattern, "").trim() !== "") {
-    throw new Error(`cannot read the expression ${text}`);
+    throw new Error(`cannot parse the expression ${text}`);
   }
   const reader = { tokens, at: 0 };
   const value = either(reader, context);
-  if (reader.at < tokens.length) throw new Error(`cannot read ${tokens[reader.at]} in ${text}`);
+  if (reader.at < tokens.length) throw new Error(`unexpected ${tokens[reader.at]} in ${text}`);
   return value;
 }
 
@@ -62,11 +62,11 @@ function single(reader: Reader, context: Context): Value {
   if (takes(reader, "!")) return !isTrue(single(reader, context));
   if (takes(reader, "(")) {
     const inner = either(reader, context);
-    if (!takes(reader, ")")) throw new Error("a parenthesis is open");
+    if (!takes(reader, ")")) throw new Error("unclosed parenthesis");
     return inner;
   }
   const token = reader.tokens[reader.at];
-  if (token === undefined) throw new Error("an expression ends too early");
+  if (token === undefined) throw new Error("unexpected end of expression");
   reader.at += 1;
   if (token.startsWith("'")) return token.slice(1, -1).replaceAll("''", "'");
   if (/^\d+$/.test(token)) return Number(token);

@@ -69,7 +69,7 @@ export function runStep(step: Step, surroundings: Surroundings): StepResult {
   const [action = ""] = (step.uses ?? "").split("@");
   const given = interpolatedAll(step.with, context);
   const act = actions[action];
-  if (act === undefined) throw new Error(`${action} has no counterpart here`);
+  if (act === undefined) throw new Error(`${action} is not supported in a dry run`);
   tell(`${action} ${given["name"] ?? given["pattern"] ?? ""}`);
   const result = act(given, surroundings);
   return typeof result === "boolean" ? { ok: result, outputs: {} } : result;

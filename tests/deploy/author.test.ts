@@ -71,10 +71,10 @@ test("a demo and a post are begun by name, and nothing is written over", () => {
   }
   const manifest = readFileSync(inCopy("deploy-manifest.json"), "utf8");
   for (const [args, complaint] of [
-    [["demo", "fruit-shelf"], "has runs of fruit-shelf already"],
-    [["post", "a-note"], "is there already"],
+    [["demo", "fruit-shelf"], "already has runs under fruit-shelf"],
+    [["post", "a-note"], "already exists"],
     [["post", "A note"], "lower-case words"],
-    [["post", "b", "--run", "no/run"], "no run is called no/run"],
+    [["post", "b", "--run", "no/run"], "unknown run no/run"],
     [["page", "b"], "npm run new -- post NAME"],
   ] as const) {
     const { status, output } = copy.run("new.ts", ...args);

@@ -9,13 +9,17 @@ import { countsOf, tableOf } from "./table.ts";
 
 const usage = `npm run simulate -- [--seeds N] [--seed S] [--faults all|${Object.keys(FAULTS).join("|")}] [--out FILE]
 
-Made-up groups on a server that faults befall: who records, delivers and relays dies, waits or is not
-heard. Afterwards no event may be lost or counted twice, verify finds nothing, rebuild changes nothing.
-Several faults are told apart by commas. One seed alone runs on a fresh ledger. With --out the counts are
-written to a file; the page Benchmarks shows tests/results/faults.json.
+Runs generated ledger workloads on a PostgreSQL server while injecting faults: writers, consumers and
+relays crash, stall or lose messages. Afterwards no event may be lost or counted twice, verify must find
+nothing, and rebuild must change nothing.
 
-Exit status: 0 every seed holds; 1 one does not, and it is said which; 2 there is no such fault, or
-nothing here to try it on.`;
+  --seeds N      number of seeds to run
+  --seed S       run one seed, on a fresh ledger
+  --faults LIST  the faults to inject, separated by commas
+  --out FILE     write the counts; the Benchmarks page shows tests/results/faults.json
+
+Exit codes: 0 every seed passed; 1 a seed failed, and is reported; 2 unknown fault, or this machine
+cannot run the simulation.`;
 
 const { values } = readArguments("simulate", {
   options: {
@@ -30,11 +34,12 @@ process.exitCode = values.help ? say(usage, 0) : await simulateAll();
 
 async function simulateAll(): Promise<number> {
   const [installation] = await installations();
-  if (installation === undefined) return complain("there is no PostgreSQL here: install one");
+  if (installation === undefined)
+    return complain("PostgreSQL was not found. Install it and try again.");
   const asked = values.faults === "all" ? Object.keys(FAULTS) : values.faults.split(",");
   const known = asked.filter(isFault);
   const unknown = asked.find((name) => !isFault(name));
-  if (unknown !== undefined) return complain(`there is no fault "${unknown}".\n${usage}`);
+  if (unknown !== undefined) return complain(`unknown fault "${unknown}".\n${usage}`);
   const seeds =
     values.seed === undefined
       ? Array.from({ length: Number(values.seeds) }, (_, index) => `seed ${index + 1}`)
@@ -45,11 +50,11 @@ async function simulateAll(): Promise<number> {
       outcomes.push(await runFault(installation, name, seeds));
     } catch (error) {
       if (!(error instanceof NotHere)) throw error;
-      say(`${name} left out: ${error.message}`, 0);
+      say(`${name} skipped: ${error.message}`, 0);
     }
   }
   return outcomes.length === 0
-    ? complain("nothing of this can be tried here")
+    ? complain("none of these faults can be injected on this machine")
     : tell(installation.name, outcomes);
 }
 

@@ -3,15 +3,15 @@ import { encodeFuzz } from "@receipts/formats/site/hard-use.ts";
 import { readArguments } from "../../scripts/arguments.ts";
 import { type Fuzzed, fuzz, type Subject } from "./subject.ts";
 
-const usage = `npm run fuzz -- [--runs N] [--seed S] [--only WORDS] [--out FILE]
+const usage = `npm run fuzz -- [--runs N] [--seed S] [--only TEXT] [--out FILE]
 
-Tries N inputs (1000 unless said) on each reader of foreign texts, nearly right ones most of them. Equal
-seeds give equal inputs.
+Tests each fuzzed parser with N generated inputs (default 1000), most of them nearly valid. The same seed
+gives the same inputs.
 
-  --only WORDS  only the subjects whose names contain these words
-  --out FILE    write the counts; the page Benchmarks shows tests/results/fuzz.json
+  --only TEXT   only the subjects whose names contain TEXT
+  --out FILE    write the counts; the Benchmarks page shows tests/results/fuzz.json
 
-Exit status: 0 every input got a result or one clear error; 1 one did not, and is shown as small as it gets.`;
+Exit codes: 0 every input gave a result or one clear error; 1 an input did not, and is shown minimized.`;
 
 const { values } = readArguments("fuzz", {
   options: {
@@ -26,13 +26,14 @@ const { values } = readArguments("fuzz", {
 const [runs, seed] = [Number(values.runs), Number(values.seed)];
 if (values.help) process.stdout.write(`${usage}\n`);
 else if (!Number.isSafeInteger(runs) || runs < 1 || !Number.isSafeInteger(seed)) {
-  refuse("--runs and --seed take whole numbers.");
+  refuse("--runs and --seed must be integers.");
 } else {
   // Last, since it loads every reader.
   const { subjects } = await import("./subjects.ts");
   const chosen = subjects.filter(({ name }) => name.includes(values.only));
   const names = subjects.map(({ name }) => name).join(", ");
-  if (chosen.length === 0) refuse(`no subject is called ${values.only}; there are ${names}.`);
+  if (chosen.length === 0)
+    refuse(`no subject matches ${values.only}. Available subjects: ${names}.`);
   else process.exitCode = await fuzzAll(chosen);
 }
 
@@ -53,7 +54,7 @@ async function fuzzAll(chosen: readonly Subject[]): Promise<number> {
   }
   const failed = done.filter(({ failure }) => failure !== null).length;
   const inputs = done.reduce((sum, each) => sum + each.taken + each.refused, 0);
-  process.stdout.write(`${inputs} inputs with seed ${seed}, ${failed} readers failed\n`);
+  process.stdout.write(`${inputs} inputs with seed ${seed}, ${failed} parsers failed\n`);
   const why =
     values.out === undefined
       ? undefined

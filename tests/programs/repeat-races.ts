@@ -10,14 +10,14 @@ import { startServer } from "../../solver/race/server/start-server.ts";
 
 const usage = `npm run races -- [NAME…] [--runs N] [--all]
 
-Decides the races of content/demos/race/ again and again, and compares the results byte for byte: whatever else
-the machine does, there is one answer. A busy machine is the better test.
+Runs the races in content/demos/race/ repeatedly and checks that the results are identical, byte for byte.
+The check is most useful on a busy machine.
 
-  NAME       such as last-ticket; every race when left out
-  --runs N   how often each is decided (default 100)
-  --all      at all three isolation levels, and not at READ COMMITTED alone
+  NAME       a race, such as last-ticket (default: all)
+  --runs N   number of runs per race (default 100)
+  --all      use all three isolation levels instead of only READ COMMITTED
 
-Exit status: 0 each race has one result; 1 one has several; 2 there is no such race, or nothing to count.`;
+Exit codes: 0 each race has one result; 1 a race has several; 2 unknown race or invalid --runs.`;
 
 const { values, positionals } = readArguments("races", {
   allowPositionals: true,
@@ -38,7 +38,9 @@ async function repeat(wanted: readonly string[], runs: number, isAll: boolean): 
     .filter((name) => wanted.length === 0 || wanted.includes(path.basename(name, ".sql")))
     .sort();
   if (names.length === 0 || !Number.isSafeInteger(runs) || runs < 1) {
-    complain(`races: name races of content/demos/race/, and a whole number of runs from 1 on.`);
+    complain(
+      "races: each NAME must be a race in content/demos/race/, and --runs must be a positive integer.",
+    );
     return 2;
   }
   const others = (["repeatable read", "serializable"] as const).slice(0, isAll ? 2 : 0);
@@ -55,7 +57,7 @@ async function repeat(wanted: readonly string[], runs: number, isAll: boolean): 
         const race = await raceFile(server.folder, parsed.file, { source, levels, runsMax: 2000 });
         results.add(encodeRace(race));
       }
-      const told = `${name}: decided ${runs} times, different results: ${results.size}`;
+      const told = `${name}: ${runs} runs, distinct results: ${results.size}`;
       if (results.size === 1) say(told);
       else complain(told);
       if (results.size !== 1) status = 1;
