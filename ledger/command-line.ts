@@ -22,7 +22,7 @@ export const evenly: Program<LedgerNeeds> = {
   version: self.version,
   about: "Shared expenses as an append-only double-entry ledger on PostgreSQL.",
   notes: `
-Exit status: 0 done and clean, 1 something was found, 2 could not run, 3 internal error.`,
+Exit codes: 0 success, 1 problems found, 2 could not run, 3 internal error.`,
   commands: [
     migrate,
     apply,

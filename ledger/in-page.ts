@@ -15,9 +15,7 @@ export function inPage(load: () => Promise<EngineFiles | undefined>): LedgerNeed
   return {
     open: async ({ database, data }) => {
       if (database !== undefined || data !== undefined) {
-        throw new CannotRun(
-          "a page has neither servers nor folders: leave out --database and --data",
-        );
+        throw new CannotRun("--database and --data are not available in the browser: use --events");
       }
       return openPglite(await load());
     },

@@ -21,7 +21,7 @@ import { amountText, inWords } from "./report/words.ts";
 import type {
   Balance,
   Delivered,
-  Facts,
+  EventBatch,
   Ledger,
   Payment,
   Rebuilt,
@@ -49,7 +49,7 @@ export {
 } from "./api/entries.ts";
 export { join, migrate, open } from "./api/open.ts";
 // biome-ignore lint/performance/noBarrelFile: this file is what others import, and all that they may.
-export { handOver } from "./api/outbox.ts";
+export { consume, handOver } from "./api/outbox.ts";
 export type * from "./types.ts";
 
 /**
@@ -68,7 +68,7 @@ export function orThrow<Value>(result: Result<Value>): Value {
  *     const facts = readEvents(await readFile("events.json", "utf8"));
  *     if (facts.ok) await record(ledger, facts.value);
  */
-export function readEvents(text: string): Result<Required<Facts>> {
+export function readEvents(text: string): Result<Required<EventBatch>> {
   const decoded = decodeEvents(text);
   if (decoded.ok) return done({ groups: decoded.value.groups, events: decoded.value.events });
   return unread(decoded.problem);
@@ -82,7 +82,7 @@ export function readEvents(text: string): Result<Required<Facts>> {
  *       events: [{ type: "settlement.reversed", id: crypto.randomUUID(), at, group: flat, settlement }],
  *     });
  */
-export function record(ledger: Ledger, facts: Facts): Promise<Result<readonly Recorded[]>> {
+export function record(ledger: Ledger, facts: EventBatch): Promise<Result<readonly Recorded[]>> {
   return on(ledger, async (database) => {
     // Encode and decode as a file, so that input from untyped callers gets the same validation.
     const { groups = [], events = [] } = facts;
@@ -91,9 +91,11 @@ export function record(ledger: Ledger, facts: Facts): Promise<Result<readonly Re
     if (!checked.ok) return unread(checked.problem);
     const declared = await declareGroups(database, checked.value.groups);
     if (!declared.ok) return failed("renamed", renamedWords(declared.problem), declared.problem.id);
-    const told = checked.value.events;
-    const recordings = await recordAll(database, told);
-    return done(recordings.map((recording, index) => recordedOf(told[index]?.id ?? "", recording)));
+    const decoded = checked.value.events;
+    const recordings = await recordAll(database, decoded);
+    return done(
+      recordings.map((recording, index) => recordedOf(decoded[index]?.id ?? "", recording)),
+    );
   });
 }
 
@@ -108,7 +110,7 @@ export function deliver(ledger: Ledger, { at, seed }: Stamp): Promise<Result<Del
     if (Number.isNaN(moment))
       return failed(
         "shape",
-        `"${at}" is not a timestamp: write one such as 2026-10-03T09:12:00.000Z`,
+        `"${at}" is not a timestamp: use the format 2026-10-03T09:12:00.000Z`,
         "at",
       );
     const checked = await checkIds(database);

@@ -7,37 +7,37 @@ import type { LedgerNeeds, World } from "./commands/world.ts";
 // connections to a server.
 
 const writing = {
-  group: { takes: "name", about: "whose it is; a ledger of one group needs none" },
-  yes: { about: "write without asking, as in a script" },
+  group: { takes: "name", about: "the group; optional if the ledger has only one" },
+  yes: { about: "skip the confirmation prompt" },
   ...place,
 } as const satisfies Flags;
 
 const date = {
-  date: { takes: "date", about: "when it happened, such as 2026-10-03; today unless given" },
+  date: { takes: "date", about: "date of the entry, such as 2026-10-03 (default: today)" },
 } as const satisfies Flags;
 
 const amount = {
   amount: { about: "with a point before the decimals, such as 120.50" },
-  currency: { about: "its code, such as EUR" },
+  currency: { about: "currency code, such as EUR" },
 } as const;
 
 const names = `
-A name may be short while nobody else has it. Amounts and parts go behind names:
+Names can be shortened to any unique prefix. Amounts and shares follow the name:
   --paid Asha=100,Jonas   Asha paid 100.00 and Jonas the rest
-  --for Asha,Jonas        the same for each; everybody in the group unless given
+  --for Asha,Jonas        split equally (default: all members of the group)
   --for Asha=70,Jonas     70.00 for Asha and the rest for Jonas
   --for Asha=+5,Jonas     5.00 more for Asha than for Jonas; =-5 is less
-  --for Asha=2x,Jonas     two shares and one
+  --for Asha=2x,Jonas     two shares for Asha and one for Jonas
   --for Asha=60%,Jonas=40%`;
 
 const add = command({
   name: "add",
-  about: "write down what somebody paid for others",
+  about: "record an expense",
   notes: names,
-  operands: { title: { about: "what it was for" }, ...amount },
+  operands: { title: { about: "description of the expense" }, ...amount },
   flags: {
     paid: { takes: "names", about: "who paid", many: "repeated", isRequired: true },
-    for: { takes: "names", about: "who shares it, and how", many: "repeated" },
+    for: { takes: "names", about: "who shares the expense, and how it is split", many: "repeated" },
     ...date,
     ...writing,
   },
@@ -47,7 +47,7 @@ const add = command({
 
 const pay = command({
   name: "pay",
-  about: "write down what a member paid another",
+  about: "record a payment from one member to another",
   operands: { from: { about: "who paid" }, to: { about: "who was paid" }, ...amount },
   flags: { ...date, ...writing },
   run: async (given, world: World) =>
@@ -56,10 +56,10 @@ const pay = command({
 
 const forgive = command({
   name: "forgive",
-  about: "write down that a member lets go of what another owes",
+  about: "write off a debt that one member owes another",
   operands: {
-    creditor: { about: "who lets go" },
-    debtor: { about: "who owes" },
+    creditor: { about: "the member who forgives the debt" },
+    debtor: { about: "the member who owes it" },
     ...amount,
   },
   flags: { ...date, ...writing },
@@ -67,18 +67,18 @@ const forgive = command({
     (await import("./commands/verbs.ts")).forgiveCommand(world, given),
 });
 
-const entry = { about: "its number in the log, or the title of an expense" } as const;
+const entry = { about: "an entry number from `evenly log`, or an expense title" } as const;
 
 const edit = command({
   name: "edit",
-  about: "change what an entry says; what is not given stays",
+  about: "edit an entry; omitted fields keep their values",
   operands: { entry },
   flags: {
-    title: { takes: "title", about: "what it was for" },
-    amount: { takes: "amount", about: "how much, such as 130 or 130 USD", many: "in a row" },
+    title: { takes: "title", about: "new title" },
+    amount: { takes: "amount", about: "new amount, such as 130 or 130 USD", many: "in a row" },
     paid: { takes: "names", about: "who paid", many: "repeated" },
-    for: { takes: "names", about: "who shares it, and how", many: "repeated" },
-    date: { takes: "date", about: "when it happened, such as 2026-10-03" },
+    for: { takes: "names", about: "who shares the expense, and how it is split", many: "repeated" },
+    date: { takes: "date", about: "new date, such as 2026-10-03" },
     ...writing,
   },
   run: async (given, world: World) =>
@@ -87,7 +87,7 @@ const edit = command({
 
 const remove = command({
   name: "delete",
-  about: "take an entry back",
+  about: "delete an entry by recording its reversal",
   operands: { entry },
   flags: writing,
   run: async (given, world: World) =>
@@ -96,7 +96,7 @@ const remove = command({
 
 const undo = command({
   name: "undo",
-  about: "write the correction that the last entry needs to be undone, or another one",
+  about: "undo the last entry, or the given one, by recording a correction",
   operands: { entry: { ...entry, isOptional: true } },
   flags: writing,
   run: async (given, world: World) =>
@@ -107,39 +107,42 @@ const { group: ofGroup, ...writingAnywhere } = writing;
 
 const groups = group<LedgerNeeds>({
   name: "group",
-  about: "people who share expenses",
+  about: "manage groups and their members",
   commands: [
     command({
       name: "add",
-      about: "make a group, or add people to one",
-      operands: { group: { about: "its name" }, members: { about: "their names", isMany: true } },
+      about: "create a group, or add members to one",
+      operands: {
+        group: { about: "the group's name" },
+        members: { about: "the members' names", isMany: true },
+      },
       flags: writingAnywhere,
       run: async (given, world: World) =>
         (await import("./commands/verbs.ts")).groupAddCommand(world, given),
     }),
     command({
       name: "leave",
-      about: "let a member go who is at 0; new expenses are not shared with them",
-      operands: { member: { about: "their name" } },
+      about: "remove a member whose balance is 0 from future expenses",
+      operands: { member: { about: "the member's name" } },
       flags: { ...date, ...writing },
       run: async (given, world: World) =>
         (await import("./commands/verbs.ts")).groupLeaveCommand(world, given),
     }),
     command({
       name: "list",
-      about: "every group with its members",
+      about: "list groups and their members",
       flags: place,
       run: async (given, world: World) =>
         (await import("./commands/verbs.ts")).groupListCommand(world, given),
     }),
     command({
       name: "rename",
-      about: "rename a group, or with --group a member of it",
+      about: "rename a group, or a member if --group is given",
       operands: {
-        from: { takes: "old", about: "the name" },
-        to: { takes: "new", about: "the new one" },
+        from: { takes: "old", about: "the current name" },
+        to: { takes: "new", about: "the new name" },
       },
-      flags: { group: { ...ofGroup, about: "the group of the member" }, ...writingAnywhere },
+      flags: { group: { ...ofGroup, about: "the member's group" }, ...writingAnywhere },
       run: async (given, world: World) =>
         (await import("./commands/verbs.ts")).groupRenameCommand(world, given),
     }),
@@ -148,17 +151,17 @@ const groups = group<LedgerNeeds>({
 
 const executeSchedules = command({
   name: "execute-schedules",
-  about: "take the schedules of a model step by step on a server made to be thrown away",
+  about: "replay a model's schedules step by step on a disposable PostgreSQL server",
   flags: {
     scenario: {
       takes: "file",
-      about: "the yichus.scenario/1 with the statements of each step",
+      about: "a yichus.scenario/1 file with the SQL for each step",
       isRequired: true,
       reads: true,
     },
     model: {
       takes: "file",
-      about: "what `yichus interleave` found in that scenario",
+      about: "the result of `yichus interleave` for that scenario",
       isRequired: true,
       reads: true,
     },

@@ -16,7 +16,7 @@ export type Problem = {
 };
 
 /** Where a ledger is kept: on a PostgreSQL server, in a folder, or in memory until it is closed. */
-export type Where =
+export type LedgerLocation =
   | { readonly server: string }
   | { readonly folder: string }
   | { readonly memory: true };
@@ -69,7 +69,7 @@ export type Split =
     });
 
 /** The fields of every event. An event that is recorded twice under one id counts once. */
-type Told = { readonly id: string; readonly at: string; readonly group: string };
+type EventBase = { readonly id: string; readonly at: string; readonly group: string };
 
 type Expense = {
   readonly expense: string;
@@ -85,7 +85,7 @@ type Expense = {
 };
 
 /** Something that happened in a group. */
-export type Event = Told &
+export type Event = EventBase &
   (
     | (Expense & { readonly type: "expense.created" | "expense.amended" })
     /** `version` is the one that is taken back: the newest. */
@@ -124,7 +124,7 @@ export type Event = Told &
   );
 
 /** Groups to declare, and their events in order. */
-export type Facts = { readonly groups?: readonly Group[]; readonly events?: readonly Event[] };
+export type EventBatch = { readonly groups?: readonly Group[]; readonly events?: readonly Event[] };
 
 /** The outcome of recording an event. `known`: it was recorded before with the same content. */
 export type Recorded =
@@ -181,7 +181,7 @@ export type Rebuilt = {
 };
 
 /** The timestamp, seed and options of a write. */
-export type Writing = Stamp & {
+export type WriteOptions = Stamp & {
   /** Nothing is written: the answer says what would be. */
   readonly preview?: boolean;
   /** Replaces an unknown name by the closest one, and reports that in `guesses`. */
@@ -189,7 +189,7 @@ export type Writing = Stamp & {
 };
 
 /** What was written down, or would be. */
-export type Written = {
+export type WriteResult = {
   readonly group: string;
   /** In sentences, one a line. */
   readonly text: string;
@@ -227,7 +227,7 @@ export type Log = {
 };
 
 /** What a member's balance in a currency is made of, the newest first: `minor` is the sum of the parts. */
-export type Reason = Balance & {
+export type BalanceExplanation = Balance & {
   readonly parts: readonly {
     /** The number of the entry. */
     readonly entry: number;
@@ -238,7 +238,7 @@ export type Reason = Balance & {
 };
 
 /** What somebody paid for others. A ledger of one group needs no `group`; without a date it is the day of `at`. */
-export type Spending = {
+export type AddInput = {
   readonly group?: string | undefined;
   readonly title: string;
   /** `120.50 EUR` */
@@ -251,7 +251,7 @@ export type Spending = {
 };
 
 /** What a member paid another. */
-export type Paying = {
+export type PayInput = {
   readonly group?: string | undefined;
   readonly from: string;
   readonly to: string;
@@ -260,7 +260,7 @@ export type Paying = {
 };
 
 /** A debt that the creditor forgives. */
-export type Forgiveness = {
+export type ForgiveInput = {
   readonly group?: string | undefined;
   readonly creditor: string;
   readonly debtor: string;
@@ -269,20 +269,23 @@ export type Forgiveness = {
 };
 
 /** An entry of a group's log, by its number or, of an expense, by its title. */
-export type Choice = { readonly group?: string | undefined; readonly entry?: string | undefined };
+export type EntrySelector = {
+  readonly group?: string | undefined;
+  readonly entry?: string | undefined;
+};
 
 /** People who begin to share expenses, or join those who do. */
-export type People = { readonly group: string; readonly members: readonly string[] };
+export type AddPeopleInput = { readonly group: string; readonly members: readonly string[] };
 
 /** A new name for a group, or for a member if one is given. */
-export type Renaming = {
+export type RenameInput = {
   readonly group?: string | undefined;
   readonly member?: string | undefined;
   readonly to: string;
 };
 
 /** What is different in an entry. What is left out stays as it is. */
-export type Editing = {
+export type EditInput = {
   readonly group?: string | undefined;
   /** Its number in the log, or the title of an expense. */
   readonly entry: string;
@@ -294,10 +297,10 @@ export type Editing = {
 };
 
 /** Whose balance is asked about. */
-export type Asking = { readonly group?: string | undefined; readonly member: string };
+export type WhyQuery = { readonly group?: string | undefined; readonly member: string };
 
 /** Who leaves a group, and on which day: that of `at`, unless it is given. */
-export type Leaving = {
+export type LeaveInput = {
   readonly group?: string | undefined;
   readonly member: string;
   readonly date?: string | undefined;
@@ -307,7 +310,7 @@ export type Leaving = {
 export type Rates = { readonly into: string; readonly rates: readonly string[] };
 
 /** Which payments were made of those that `settleUp` finds: all, or those `by` some members. */
-export type Settling = {
+export type SettleInput = {
   readonly group?: string | undefined;
   readonly by?: string | readonly string[] | undefined;
   readonly rates?: Rates | undefined;
@@ -315,7 +318,7 @@ export type Settling = {
 };
 
 /** An event as a consumer gets it. */
-export type Handed = {
+export type OutboxEvent = {
   readonly id: string;
   readonly group: string;
   /** Such as `expense.created`. */
@@ -323,3 +326,53 @@ export type Handed = {
   /** The event as JSON, with amounts as strings of minor units. */
   readonly payload: Readonly<Record<string, unknown>>;
 };
+
+// Names from earlier releases.
+
+/** @deprecated Use {@link WhyQuery}. */
+export type Asking = WhyQuery;
+
+/** @deprecated Use {@link EntrySelector}. */
+export type Choice = EntrySelector;
+
+/** @deprecated Use {@link EditInput}. */
+export type Editing = EditInput;
+
+/** @deprecated Use {@link EventBatch}. */
+export type Facts = EventBatch;
+
+/** @deprecated Use {@link ForgiveInput}. */
+export type Forgiveness = ForgiveInput;
+
+/** @deprecated Use {@link OutboxEvent}. */
+export type Handed = OutboxEvent;
+
+/** @deprecated Use {@link LeaveInput}. */
+export type Leaving = LeaveInput;
+
+/** @deprecated Use {@link PayInput}. */
+export type Paying = PayInput;
+
+/** @deprecated Use {@link AddPeopleInput}. */
+export type People = AddPeopleInput;
+
+/** @deprecated Use {@link BalanceExplanation}. */
+export type Reason = BalanceExplanation;
+
+/** @deprecated Use {@link RenameInput}. */
+export type Renaming = RenameInput;
+
+/** @deprecated Use {@link SettleInput}. */
+export type Settling = SettleInput;
+
+/** @deprecated Use {@link AddInput}. */
+export type Spending = AddInput;
+
+/** @deprecated Use {@link LedgerLocation}. */
+export type Where = LedgerLocation;
+
+/** @deprecated Use {@link WriteOptions}. */
+export type Writing = WriteOptions;
+
+/** @deprecated Use {@link WriteResult}. */
+export type Written = WriteResult;

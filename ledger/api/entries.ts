@@ -1,20 +1,20 @@
 import type {
-  Asking,
-  Choice,
-  Editing,
-  Forgiveness,
-  Leaving,
+  AddInput,
+  AddPeopleInput,
+  BalanceExplanation,
+  EditInput,
+  EntrySelector,
+  ForgiveInput,
+  LeaveInput,
   Ledger,
   Log,
-  Paying,
-  People,
-  Reason,
-  Renaming,
+  PayInput,
+  RenameInput,
   Result,
-  Settling,
-  Spending,
-  Writing,
-  Written,
+  SettleInput,
+  WhyQuery,
+  WriteOptions,
+  WriteResult,
 } from "../types.ts";
 import { addExpense, addForgiveness, addPayment } from "../verbs/add.ts";
 import { deleteEntry, undoEntry } from "../verbs/correct.ts";
@@ -35,28 +35,28 @@ import { on } from "./result.ts";
  */
 export function addPeople(
   ledger: Ledger,
-  people: People,
-  writing: Writing,
-): Promise<Result<Written>> {
-  return on(ledger, (database) => addPeopleTo(database, people, writing));
+  input: AddPeopleInput,
+  options: WriteOptions,
+): Promise<Result<WriteResult>> {
+  return on(ledger, (database) => addPeopleTo(database, input, options));
 }
 
 /** Renames a group, or a member if one is given. On a server only the ledger's owner may. */
 export function rename(
   ledger: Ledger,
-  renaming: Renaming,
-  writing: Writing,
-): Promise<Result<Written>> {
-  return on(ledger, (database) => renameIn(database, renaming, writing));
+  input: RenameInput,
+  options: WriteOptions,
+): Promise<Result<WriteResult>> {
+  return on(ledger, (database) => renameIn(database, input, options));
 }
 
 /** Lets a member leave who is at 0. New expenses are not shared with them; `addPeople` brings them back. */
 export function leave(
   ledger: Ledger,
-  leaving: Leaving,
-  writing: Writing,
-): Promise<Result<Written>> {
-  return on(ledger, (database) => leaveIn(database, leaving, writing));
+  input: LeaveInput,
+  options: WriteOptions,
+): Promise<Result<WriteResult>> {
+  return on(ledger, (database) => leaveIn(database, input, options));
 }
 
 /**
@@ -66,10 +66,10 @@ export function leave(
  */
 export function add(
   ledger: Ledger,
-  spending: Spending,
-  writing: Writing,
-): Promise<Result<Written>> {
-  return on(ledger, (database) => addExpense(database, spending, writing));
+  input: AddInput,
+  options: WriteOptions,
+): Promise<Result<WriteResult>> {
+  return on(ledger, (database) => addExpense(database, input, options));
 }
 
 /**
@@ -77,8 +77,12 @@ export function add(
  *
  *     await pay(ledger, { from: "Jonas", to: "Asha", amount: "40 EUR" }, now());
  */
-export function pay(ledger: Ledger, paying: Paying, writing: Writing): Promise<Result<Written>> {
-  return on(ledger, (database) => addPayment(database, paying, writing));
+export function pay(
+  ledger: Ledger,
+  input: PayInput,
+  options: WriteOptions,
+): Promise<Result<WriteResult>> {
+  return on(ledger, (database) => addPayment(database, input, options));
 }
 
 /**
@@ -88,10 +92,10 @@ export function pay(ledger: Ledger, paying: Paying, writing: Writing): Promise<R
  */
 export function forgive(
   ledger: Ledger,
-  forgiveness: Forgiveness,
-  writing: Writing,
-): Promise<Result<Written>> {
-  return on(ledger, (database) => addForgiveness(database, forgiveness, writing));
+  input: ForgiveInput,
+  options: WriteOptions,
+): Promise<Result<WriteResult>> {
+  return on(ledger, (database) => addForgiveness(database, input, options));
 }
 
 /**
@@ -101,10 +105,10 @@ export function forgive(
  */
 export function settle(
   ledger: Ledger,
-  settling: Settling,
-  writing: Writing,
-): Promise<Result<Written>> {
-  return on(ledger, (database) => settleGroup(database, settling, writing));
+  input: SettleInput,
+  options: WriteOptions,
+): Promise<Result<WriteResult>> {
+  return on(ledger, (database) => settleGroup(database, input, options));
 }
 
 /**
@@ -112,22 +116,30 @@ export function settle(
  *
  *     await edit(ledger, { entry: "Dinner", amount: "130 EUR" }, now());
  */
-export function edit(ledger: Ledger, editing: Editing, writing: Writing): Promise<Result<Written>> {
-  return on(ledger, (database) => editEntry(database, editing, writing));
+export function edit(
+  ledger: Ledger,
+  input: EditInput,
+  options: WriteOptions,
+): Promise<Result<WriteResult>> {
+  return on(ledger, (database) => editEntry(database, input, options));
 }
 
 /** Takes an entry back, by its number or title. */
 export function remove(
   ledger: Ledger,
-  choice: Choice & { readonly entry: string },
-  writing: Writing,
-): Promise<Result<Written>> {
-  return on(ledger, (database) => deleteEntry(database, choice, writing));
+  selector: EntrySelector & { readonly entry: string },
+  options: WriteOptions,
+): Promise<Result<WriteResult>> {
+  return on(ledger, (database) => deleteEntry(database, selector, options));
 }
 
 /** Writes the correction after which the last entry, or the one that is named, is undone. */
-export function undo(ledger: Ledger, choice: Choice, writing: Writing): Promise<Result<Written>> {
-  return on(ledger, (database) => undoEntry(database, choice, writing));
+export function undo(
+  ledger: Ledger,
+  selector: EntrySelector,
+  options: WriteOptions,
+): Promise<Result<WriteResult>> {
+  return on(ledger, (database) => undoEntry(database, selector, options));
 }
 
 /** Returns the entries, the newest first, with the numbers by which entries can be corrected. */
@@ -143,6 +155,9 @@ export function log(
  *
  *     for (const { text, parts } of orThrow(await why(ledger, { member: "Asha" }))) console.log(text, parts);
  */
-export function why(ledger: Ledger, asking: Asking): Promise<Result<readonly Reason[]>> {
-  return on(ledger, (database) => explainBalance(database, asking));
+export function why(
+  ledger: Ledger,
+  query: WhyQuery,
+): Promise<Result<readonly BalanceExplanation[]>> {
+  return on(ledger, (database) => explainBalance(database, query));
 }

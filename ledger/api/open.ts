@@ -5,7 +5,7 @@ import type { Database } from "../store/database.ts";
 import { findLedger } from "../store/find-ledger.ts";
 import { migrate as migrateDatabase } from "../store/migrate.ts";
 import { SQL_STATE, sqlStateOf } from "../store/sql-state.ts";
-import type { Client, Ledger, Result, Where } from "../types.ts";
+import type { Client, Ledger, LedgerLocation, Result } from "../types.ts";
 import { answer, failed, keep, placeOf } from "./result.ts";
 
 /**
@@ -15,7 +15,7 @@ import { answer, failed, keep, placeOf } from "./result.ts";
  *     if (!opened.ok) throw new Error(opened.problem.message);
  *     const ledger = opened.value;
  */
-export async function open(where: Where): Promise<Result<Ledger>> {
+export async function open(where: LedgerLocation): Promise<Result<Ledger>> {
   const isNew = "memory" in where;
   const opened = await openAt(where, isNew ? "make" : "read");
   if (!opened.ok) return opened;
@@ -51,7 +51,7 @@ export async function join(client: Client): Promise<Ledger> {
  *
  *     await migrate({ folder: "trip" }); // { ok: true, value: ["0001_journals_and_postings.sql", …] }
  */
-export async function migrate(where: Where): Promise<Result<readonly string[]>> {
+export async function migrate(where: LedgerLocation): Promise<Result<readonly string[]>> {
   const opened = await openAt(where, "make");
   if (!opened.ok) return opened;
   try {
@@ -61,7 +61,7 @@ export async function migrate(where: Where): Promise<Result<readonly string[]>> 
   }
 }
 
-async function openAt(where: Where, use: "read" | "make"): Promise<Result<Database>> {
+async function openAt(where: LedgerLocation, use: "read" | "make"): Promise<Result<Database>> {
   if ("memory" in where) {
     const { openPglite } = await import("../store/pglite.ts");
     return done(await openPglite());
@@ -74,14 +74,17 @@ async function openAt(where: Where, use: "read" | "make"): Promise<Result<Databa
   return failed(opened.problem.code, opened.problem.message, placeOf(where));
 }
 
-async function findIn(database: Database, where: Where): Promise<Result<unknown>> {
+async function findIn(database: Database, where: LedgerLocation): Promise<Result<unknown>> {
   return answer(where, async () => {
     const found = await findLedger(database, migrationSources);
     return found.ok ? found : failed(found.problem.code, findWords(found.problem), placeOf(where));
   });
 }
 
-async function migrateIn(database: Database, where: Where): Promise<Result<readonly string[]>> {
+async function migrateIn(
+  database: Database,
+  where: LedgerLocation,
+): Promise<Result<readonly string[]>> {
   return answer(where, async () => {
     try {
       const migrated = await migrateDatabase(database, migrationSources);

@@ -1,21 +1,21 @@
 import { checkIds, relayBatch } from "../delivery/outbox.ts";
 import { done } from "../outcome.ts";
 import { foreignWords } from "../report/relay-text.ts";
-import type { Handed, Ledger, Result } from "../types.ts";
+import type { Ledger, OutboxEvent, Result } from "../types.ts";
 import { failed, on } from "./result.ts";
 
 /**
  * Passes recorded events to your consumer, in order and from where it last stopped, and returns their number.
  * Delivery is at least once: if `handle` throws, the same events come again.
  *
- *     await handOver(ledger, { consumer: "mail" }, async (events) => {
+ *     await consume(ledger, { consumer: "mail" }, async (events) => {
  *       for (const { id, type, payload } of events) await send(id, type, payload);
  *     });
  */
-export function handOver(
+export function consume(
   ledger: Ledger,
   { consumer, size = 100 }: { readonly consumer: string; readonly size?: number },
-  handle: (events: readonly Handed[]) => Promise<void>,
+  handle: (events: readonly OutboxEvent[]) => Promise<void>,
 ): Promise<Result<number>> {
   return on(ledger, async (database) => {
     if (consumer === "ledger") {
@@ -41,3 +41,6 @@ export function handOver(
     }
   });
 }
+
+/** @deprecated Use {@link consume}. */
+export const handOver: typeof consume = consume;

@@ -1,7 +1,7 @@
 import { refused } from "../outcome.ts";
 import { serverWords } from "../report/database-words.ts";
 import type { Database } from "../store/database.ts";
-import type { Ledger, Result, Where } from "../types.ts";
+import type { Ledger, LedgerLocation, Result } from "../types.ts";
 
 /** The database behind each open ledger, hidden from the library's callers. */
 const databases = new WeakMap<Ledger, Database>();
@@ -17,13 +17,13 @@ export function on<Value>(
   work: (database: Database) => Promise<Result<Value>>,
 ): Promise<Result<Value>> {
   const database = databases.get(ledger);
-  if (database === undefined) throw new TypeError("this is not a ledger that `open` returned");
+  if (database === undefined) throw new TypeError("expected a ledger returned by `open` or `join`");
   return answer(undefined, () => work(database));
 }
 
 /** Runs `work`, and returns a known server error as a problem. Other errors are thrown. */
 export async function answer<Value>(
-  where: Where | undefined,
+  where: LedgerLocation | undefined,
   work: () => Promise<Result<Value>>,
 ): Promise<Result<Value>> {
   try {
@@ -36,7 +36,7 @@ export async function answer<Value>(
 }
 
 /** Returns the folder for a problem's `place`. A server address is left out: it may hold a password. */
-export function placeOf(where: Where): string | null {
+export function placeOf(where: LedgerLocation): string | null {
   return "folder" in where ? where.folder : null;
 }
 

@@ -219,7 +219,7 @@ export function brokenHistoryConformance(ledgers: Ledgers): void {
         expect(verification.anchor?.lost).toEqual([{ ...heads[0], found: null }]);
         expect(findingCount(verification)).toBe(1);
         expect(verificationText(verification, await readNames(ledger))).toContain(
-          "journal 6 of Test group was kept as",
+          "journal 6 of Test group was anchored as",
         );
       });
 

@@ -68,7 +68,7 @@ export async function weakGuards(session: Session): Promise<DeepFindings["weakGu
           when t.oid is null then 'the trigger is missing'
           when t.tgenabled <> 'A' then 'the trigger is not always enabled'
           -- BEFORE (2) DELETE (8) UPDATE (16) TRUNCATE (32), per statement, unconditional.
-          else 'the trigger does not stand before every update, delete and truncate'
+          else 'the trigger does not fire before every update, delete and truncate'
         end
       from guarded as g
       left join pg_trigger as t on t.tgrelid = g.oid and t.tgname = g.name || '_append_only'

@@ -34,9 +34,9 @@ export function verifyConformance(ledgers: Ledgers): void {
         [
           "scanned 6 journals, 20 postings and 5 balances",
           "EUR",
-          "  the balance of Ann in Test group is 7.00 EUR, and the postings give 6.66 EUR: off by 0.34 EUR",
+          "  the balance of Ann in Test group is 7.00 EUR, but the postings sum to 6.66 EUR: off by 0.34 EUR",
           "JPY",
-          "  Cal in Test group has no balance, and the postings give -166 JPY",
+          "  Cal in Test group has no balance, but the postings sum to -166 JPY",
           "2 findings",
           "",
         ].join("\n"),

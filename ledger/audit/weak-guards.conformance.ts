@@ -74,7 +74,7 @@ export function weakGuardsConformance(ledgers: Ledgers): void {
          for each statement execute function refuse_change();
        alter table postings enable always trigger postings_append_only`,
           "postings_append_only",
-          "the trigger does not stand before every update, delete and truncate",
+          "the trigger does not fire before every update, delete and truncate",
         ],
         [
           `drop trigger journals_sealed on journals;

@@ -1,7 +1,7 @@
 import { encodeApplications } from "@receipts/formats/ledger/application.ts";
 import { applicationsOf, applicationsText } from "../report/texts.ts";
 import { applied, readEvents, withLedgerTo } from "./open-ledger.ts";
-import type { Place } from "./open-place.ts";
+import type { LocationFlags } from "./open-place.ts";
 import type { OutputOptions } from "./output.ts";
 import { bookIfAsked, deliverReport } from "./output.ts";
 import type { World } from "./world.ts";
@@ -9,7 +9,7 @@ import type { World } from "./world.ts";
 /** `evenly apply EVENTS.json`: 0 when every event stands in the ledger, 1 otherwise. */
 export async function applyCommand(
   world: World,
-  { file, ...options }: Place & OutputOptions & { readonly file: string },
+  { file, ...options }: LocationFlags & OutputOptions & { readonly file: string },
 ): Promise<number> {
   const events = readEvents(world, file);
   const wantsJson = options.format === "json" || options.result !== undefined;

@@ -17,7 +17,7 @@ import { importWords } from "../report/import-words.ts";
 import { groupIn, type OfGroup } from "./of-group.ts";
 import type { LedgerOptions } from "./open-ledger.ts";
 import { applied, withLedger, withLedgerTo } from "./open-ledger.ts";
-import type { Place } from "./open-place.ts";
+import type { LocationFlags } from "./open-place.ts";
 import { requireLedger, requirePlace } from "./output.ts";
 import type { World } from "./world.ts";
 
@@ -42,7 +42,9 @@ function exported(book: Book, { to, names = false }: ExportOptions): string {
   const [group, ...others] = book.groups;
   if (group !== undefined && others.length === 0) return tableExport(group);
   const has = group === undefined ? "no group" : `${others.length + 1} groups`;
-  throw new CannotRun(`a table has one group, and here is ${has}: name one with --group NAME`);
+  throw new CannotRun(
+    `--to table exports one group, but the ledger has ${has}: select one with --group NAME`,
+  );
 }
 
 type TableHints = {
@@ -53,7 +55,7 @@ type TableHints = {
 
 type ImportOptions = FileOptions &
   TableHints &
-  Place & {
+  LocationFlags & {
     readonly file: string;
     readonly group: string;
     readonly as?: readonly string[];
@@ -82,7 +84,7 @@ export async function importCommand(world: World, options: ImportOptions): Promi
 function refuseWithoutLedger({ as = [], dropMissing = false }: ImportOptions): void {
   if (as.length === 0 && !dropMissing) return;
   throw new CannotRun(
-    "--as and --drop-missing speak of a group that is there: give --own, --data FOLDER or --database URL as well",
+    "--as and --drop-missing need an existing ledger: also pass --own, --data FOLDER or --database URL",
   );
 }
 
@@ -106,7 +108,7 @@ async function importInto(world: World, text: string, options: ImportOptions): P
     world.write([{ path: options.result, text: encodeEvents(events) }]);
     world.out(importedText(plan, dropMissing));
     if (failed > 0)
-      world.error(`${failed} of them wait for a person: see \`evenly parked list\`\n`);
+      world.error(`${failed} of them could not be applied: see \`evenly parked list\`\n`);
     return failed > 0 ? 1 : 0;
   });
 }
@@ -118,7 +120,7 @@ function parseAlias(said: string, people: readonly string[]): readonly [string, 
   const name = said.slice(at + 1).trim();
   if (at < 1 || name === "") {
     throw new CannotRun(
-      `--as "${said}" names nobody: write --as "NAME IN THE FILE=NAME IN THE GROUP"`,
+      `--as "${said}" is not a name mapping: use --as "NAME IN THE FILE=NAME IN THE GROUP"`,
     );
   }
   return [said.slice(0, at), name];
@@ -139,7 +141,7 @@ async function readTable(
   const saved = savedText(read.octets, encoding);
   if (!saved.ok) throw new CannotRun(`cannot read ${file}: ${saved.why}`);
   if (saved.taken !== undefined) {
-    error(`${file} is not UTF-8: read as ${saved.taken}. --encoding NAME takes another.\n`);
+    error(`${file} is not UTF-8: read as ${saved.taken}. Pass --encoding NAME to override.\n`);
   }
   return { text: saved.text, digest: await sha256Hex(new Uint8Array(read.octets)) };
 }

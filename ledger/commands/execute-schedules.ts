@@ -28,11 +28,11 @@ export async function executeSchedulesCommand(
   const { scenario, model } = options;
   const texts = { scenario: readText(world, scenario), model: readText(world, model) };
   const statements = readable(scenario, () => databaseOf(texts.scenario));
-  if (statements === undefined) throw new CannotRun(`${scenario} has no statements for a database`);
+  if (statements === undefined) throw new CannotRun(`${scenario} has no SQL statements`);
   const interleaving = readable(model, () => decodeInterleaving(texts.model));
   const digest = await sha256OfText(texts.scenario);
   if (interleaving.scenario.sha256 !== digest) {
-    throw new CannotRun(`${model} is the result of another scenario than ${scenario}`);
+    throw new CannotRun(`${model} was not generated from ${scenario}`);
   }
   const url = options.database ?? "postgres://";
   await prepare(world, url);

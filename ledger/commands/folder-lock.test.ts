@@ -77,7 +77,7 @@ test("two containers on one volume: the second is refused, until the first is ki
   // Both are the first process of their container.
   expect(first.said).toBe("open as 1");
   const second = await opener(folder, ...container);
-  expect(second.said).toMatch(/ is in use by process 1 on \S+: wait until it has ended$/);
+  expect(second.said).toMatch(/ is in use by process 1 on \S+: wait for it to exit$/);
   await killed(first.child);
   expect((await opener(folder, ...container)).said).toBe("open as 1");
 });
@@ -105,7 +105,9 @@ test("a folder of another version of PostgreSQL is named as one, and left as it 
   const folder = newFolder();
   mkdirSync(folder);
   writeFileSync(join(folder, "PG_VERSION"), "16\n");
-  await expect(open(folder)).rejects.toThrow("was written by PostgreSQL 16, and this evenly has");
+  await expect(open(folder)).rejects.toThrow(
+    "was written by PostgreSQL 16, but this evenly embeds",
+  );
   expect(readdirSync(folder)).toEqual(["PG_VERSION"]);
 });
 

@@ -16,7 +16,7 @@ export async function openLocked(
   open: (folder: string) => Promise<Database>,
 ): Promise<Database> {
   if (statSync(folder, { throwIfNoEntry: false })?.isDirectory() === false) {
-    throw new CannotRun(`${folder} is not a folder: a ledger is kept in one`);
+    throw new CannotRun(`${folder} is not a directory: pass the ledger's directory`);
   }
   requireVersion(folder);
   const unlock = lockOrCannotRun(folder);
@@ -39,7 +39,7 @@ function requireVersion(folder: string): void {
   const version = existsSync(file) ? readFileSync(file, "utf8").trim() : ENGINE_VERSION;
   if (version === ENGINE_VERSION) return;
   throw new CannotRun(
-    `${folder} was written by PostgreSQL ${version}, and this evenly has PostgreSQL ${ENGINE_VERSION}: open it with the version of evenly that wrote it`,
+    `${folder} was written by PostgreSQL ${version}, but this evenly embeds PostgreSQL ${ENGINE_VERSION}: open it with the version of evenly that wrote it`,
   );
 }
 
@@ -67,12 +67,12 @@ function lockOrCannotRun(folder: string): () => void {
 function lock(folder: string): () => void {
   mkdirSync(folder, { recursive: true });
   const hold = holdFile(join(folder, "evenly.lock"));
-  if (!hold.held) throw new CannotRun(`${folder} is in use by ${hold.by}: wait until it has ended`);
+  if (!hold.held) throw new CannotRun(`${folder} is in use by ${hold.by}: wait for it to exit`);
   const older = `${folder.replace(/\/+$/, "")}.lock`;
   const holder = olderHolder(older);
   if (holder === undefined) return hold.release;
   hold.release();
   throw new CannotRun(
-    `${folder} is in use by process ${holder}, an older evenly: wait until it has ended (if that process is not evenly, delete ${older})`,
+    `${folder} is in use by process ${holder}, an older evenly: wait for it to exit (if that process is not evenly, delete ${older})`,
   );
 }

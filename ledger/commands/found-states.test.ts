@@ -94,99 +94,99 @@ const newest = migrationSources.at(-1)?.name ?? "";
 const states: readonly State[] = [
   {
     title: "nothing",
-    says: 'there is no ledger here: the database "DATABASE" is empty. Correct its address, or make a ledger with `evenly migrate`',
+    says: 'no ledger found: the database "DATABASE" is empty. Check the URL, or create a ledger with `evenly migrate`',
   },
   {
     title: "tables of another program, one of which is called like one of ours",
     script: "create table journals (id integer)",
-    says: 'there is no ledger here: the database "DATABASE" has tables, but none of evenly. ',
+    says: 'no ledger found: the database "DATABASE" has no evenly tables. ',
   },
   {
     title: "the history of another program",
     script: "create table schema_migrations (version bigint)",
-    says: 'there is no ledger here: the database "DATABASE" has tables, but none of evenly. ',
+    says: 'no ledger found: the database "DATABASE" has no evenly tables. ',
   },
   {
     title: "an older schema, asked by its owner",
     ledger: "0013",
-    says: `the ledger is at 0012_2026-11-30_cluster.sql, and this program reads ${OLDEST_READ} or newer: let its owner run \`evenly migrate\``,
+    says: `the ledger schema is at 0012_2026-11-30_cluster.sql, but this version needs ${OLDEST_READ} or newer: ask its owner to run \`evenly migrate\``,
   },
   {
     title: "an older schema, asked by the application",
     ledger: "0013",
     login: "shop",
-    says: "let its owner run `evenly migrate`",
+    says: "ask its owner to run `evenly migrate`",
   },
   {
     title: "a newer schema",
     ledger: newest,
     script: "insert into schema_migrations values ('9999_later.sql', 'x')",
-    says: "the database has the migration 9999_later.sql, which this program does not know: use a newer one",
+    says: "the database has the migration 9999_later.sql, which this version does not know: upgrade evenly",
   },
   {
     title: "a login that may read every table, but not act as the application",
     ledger: newest,
     script: "grant select on all tables in schema public to reader",
     login: "reader",
-    says: '"reader" may not read this ledger: let its owner say `grant ledger_app to "reader"`',
+    says: '"reader" has no permission to read this ledger: ask its owner to run `grant ledger_app to "reader"`',
   },
   {
     title: "a login that may not even look into the schema",
     ledger: newest,
     script: "revoke usage on schema public from public",
     login: "reader",
-    says: '"reader" may not read this ledger',
+    says: '"reader" has no permission to read this ledger',
   },
   {
     title: "an owner whose ledger was restored from a dump, which gives nobody a role",
     ledger: newest,
     script: "alter database DATABASE owner to reader;\nreassign owned by owner to reader",
     login: "reader",
-    says: "let its owner say `grant ledger_app to",
+    says: "ask its owner to run `grant ledger_app to",
   },
   {
     title: "a ledger without one of its tables",
     ledger: newest,
     script: "drop table parked_events",
-    says: 'the database says: relation "parked_events" does not exist. A part of the ledger is missing: let its owner run `evenly migrate`, or restore it from a backup',
+    says: 'database error: relation "parked_events" does not exist. Part of the ledger schema is missing: ask its owner to run `evenly migrate`, or restore it from a backup',
   },
   {
     title: "a login that does not exist",
     login: "stranger",
-    says: 'cannot reach the database: role "stranger" does not exist. Correct the user or the password',
+    says: 'cannot reach the database: role "stranger" does not exist. Check the user name and password',
   },
   {
     title: "migrate: tables of another program",
     script: "create table journals (id integer)",
     login: "postgres",
     words: ["migrate"],
-    says: 'relation "journals" already exists. Something else has this name: give the ledger a separate database',
+    says: 'relation "journals" already exists. Another object has this name: use a separate database for the ledger',
   },
   {
     title: "migrate: the history of another program",
     script: "create table schema_migrations (version bigint)",
     login: "postgres",
     words: ["migrate"],
-    says: "another program keeps its history in the table schema_migrations: give the ledger a separate database",
+    says: "another program stores its migration history in the table schema_migrations: use a separate database for the ledger",
   },
   {
     title: "migrate: the application, where the schema is older",
     ledger: "0013",
     login: "shop",
     words: ["migrate"],
-    says: "this login may not migrate the ledger: must be owner of function append_journal. Let the ledger's owner run `evenly migrate`",
+    says: "this role has no permission to migrate the ledger: must be owner of function append_journal. Ask the ledger's owner to run `evenly migrate`",
   },
   {
     title: "migrate: a login that owns nothing",
     login: "reader",
     words: ["migrate"],
-    says: "this login may not migrate the ledger: permission denied for schema public. Let the owner of the database grant this login `create` there",
+    says: "this role has no permission to migrate the ledger: permission denied for schema public. Ask the database owner to grant this role the `create` privilege",
   },
   {
     title: "migrate: a server that takes no changes",
     script: "alter database DATABASE set default_transaction_read_only = on",
     words: ["migrate"],
-    says: "It takes no changes: give the address of the server that does",
+    says: "The server is read-only: connect to the primary",
   },
 ];
 
@@ -245,7 +245,7 @@ create role reader login`,
       const did = await evenly(...words, "--database", server.url("owner", name));
       expect(did, words.join(" ")).toMatchObject({
         status: 2,
-        err: expect.stringContaining("there is no ledger here"),
+        err: expect.stringContaining("no ledger found"),
       });
     }
     expect(await contentOf(server, name)).toBe(before);
@@ -276,7 +276,7 @@ create role reader login`,
     const at = ["--database", server.url("owner", await arrange({ ledger: newest }))];
     expect(await evenly("verify-ledger", "--tamper", "/dev/null", ...at)).toMatchObject({
       status: 2,
-      err: expect.stringContaining("--tamper breaks a ledger for good"),
+      err: expect.stringContaining("--tamper corrupts the ledger"),
     });
     expect(await evenly("balances", "--events", "/dev/null", ...at)).toMatchObject({
       status: 2,
@@ -291,7 +291,7 @@ create role reader login`,
     await other.query("begin; select pg_current_xact_id()");
     const told = async (login: string) =>
       (await evenly("status", "--database", server.url(login, name))).out;
-    expect(await told("shop")).toContain(`in ${name}: running, for how long, a member of pg_read`);
+    expect(await told("shop")).toContain(`in ${name}: running, duration unknown (requires pg_read`);
     expect(await told("postgres")).toMatch(/: idle in transaction, for \d+ ms\n/);
     await other.end();
   });
@@ -300,7 +300,9 @@ create role reader login`,
     const missing = await evenly("balances", "--database", server.url("owner", "nowhere"));
     expect(missing).toMatchObject({
       status: 2,
-      err: expect.stringContaining('database "nowhere" does not exist. Correct its name, or make'),
+      err: expect.stringContaining(
+        'database "nowhere" does not exist. Check the database name, or create',
+      ),
     });
     await server.kill();
     const down = await evenly("balances", "--database", server.url());
@@ -319,11 +321,11 @@ describe("in a folder", () => {
     for (const words of [...reading, ...mending]) {
       for (const [name, has] of [
         ["typo", "does not exist"],
-        ["empty", "is a folder without one"],
+        ["empty", "does not contain one"],
       ] as const) {
         const did = await evenly(...words, "--data", join(folder, name));
-        expect(did.err).toContain("there is no ledger here: ");
-        expect(did.err).toContain(`${name} ${has}. Correct its name, or make`);
+        expect(did.err).toContain("no ledger found: ");
+        expect(did.err).toContain(`${name} ${has}. Check the path, or create`);
         expect(did.status).toBe(2);
       }
     }

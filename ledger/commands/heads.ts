@@ -29,6 +29,6 @@ export function keptHeads(world: World, path: string): readonly Head[] {
   if (decoded.success) return decoded.data.heads;
   const [issue] = decoded.error.issues;
   throw new CannotRun(
-    `${path}: not the heads of a ledger: /${issue?.path.join("/") ?? ""}: ${issue?.message ?? ""}. Write them with \`evenly heads --result FILE\``,
+    `${path}: not a valid heads file: /${issue?.path.join("/") ?? ""}: ${issue?.message ?? ""}. Generate one with \`evenly heads --result FILE\``,
   );
 }

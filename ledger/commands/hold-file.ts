@@ -37,7 +37,7 @@ function lockedByProgram(path: string): number | undefined {
   if (error === undefined && status === 1 && stderr === "") return undefined;
   if (error !== undefined && "code" in error && error.code === "ENOENT") {
     throw new CannotRun(
-      "the program `flock` is missing, which locks a ledger's folder: install the package util-linux",
+      "cannot lock the ledger directory because `flock` is missing: install util-linux",
     );
   }
   throw new CannotRun(`${path} cannot be locked: ${error?.message ?? stderr.trim()}`);

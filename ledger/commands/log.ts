@@ -1,6 +1,6 @@
 import { encodeLog, encodeWhy } from "@receipts/formats/ledger/log.ts";
 import { logText, whyText } from "../report/log-text.ts";
-import type { Asking } from "../types.ts";
+import type { WhyQuery } from "../types.ts";
 import { explainBalance, readLog } from "../verbs/why.ts";
 import type { LedgerOptions } from "./open-ledger.ts";
 import { withLedger } from "./open-ledger.ts";
@@ -30,7 +30,7 @@ export async function logCommand(world: World, options: Options): Promise<number
 }
 
 /** `evenly why MEMBER`: what each of their balances is made of. */
-export async function whyCommand(world: World, options: Options & Asking): Promise<number> {
+export async function whyCommand(world: World, options: Options & WhyQuery): Promise<number> {
   const place = requireLedger(world, options);
   const reasons = orCannotRun(
     await withLedger(world, place, (database) => explainBalance(database, options)),

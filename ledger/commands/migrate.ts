@@ -4,18 +4,16 @@ import { ROLE_OF_LEDGER } from "../store/app-role.ts";
 import { APP_ROLE } from "../store/database.ts";
 import { describeSchema } from "../store/describe-schema.ts";
 import { explained, migrated } from "./open-ledger.ts";
-import type { Place } from "./open-place.ts";
+import type { LocationFlags } from "./open-place.ts";
 import type { World } from "./world.ts";
 
 /** `evenly migrate`: brings a ledger to the newest schema, and can write that schema down. */
 export async function migrateCommand(
   world: World,
-  { schema, ...place }: Place & { readonly schema?: string | undefined },
+  { schema, ...place }: LocationFlags & { readonly schema?: string | undefined },
 ): Promise<number> {
   if (place.data === undefined && place.database === undefined && schema === undefined) {
-    throw new CannotRun(
-      "there is nothing to migrate: give --database URL, --data FOLDER, or --schema FILE",
-    );
+    throw new CannotRun("nothing to migrate: pass --database URL, --data FOLDER, or --schema FILE");
   }
   world.progress("starting the database");
   const database = await world.open(place, "make");
@@ -32,7 +30,7 @@ export async function migrateCommand(
         ...names.map((name) => `applied ${name}`),
         `the schema is at ${newest}`,
         // The administrator needs this name to create the application's login.
-        ...(role === APP_ROLE ? [] : [`the role of its application is ${role}`]),
+        ...(role === APP_ROLE ? [] : [`the application role is ${role}`]),
         "",
       ].join("\n"),
     );

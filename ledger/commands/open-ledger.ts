@@ -16,12 +16,12 @@ import type { Database } from "../store/database.ts";
 import { findLedger } from "../store/find-ledger.ts";
 import { migrate } from "../store/migrate.ts";
 import { SQL_STATE, sqlStateOf } from "../store/sql-state.ts";
-import type { Place, Use } from "./open-place.ts";
+import type { LocationFlags, Use } from "./open-place.ts";
 import type { World } from "./world.ts";
 import { readText } from "./world.ts";
 
 /** Where the ledger is, and what happens to it before the command looks at it. */
-export type LedgerOptions = Place & {
+export type LedgerOptions = LocationFlags & {
   /** An events file that is applied first. */
   readonly events?: string | undefined;
   /** Files of SQL that the owner then runs, each in a transaction: how a scenario breaks a ledger. */
@@ -73,12 +73,12 @@ export async function withLedgerTo<Result>(
 function refuseScenarioFlags({ events, tamper = [] }: LedgerOptions): void {
   if (tamper.length > 0) {
     throw new CannotRun(
-      "--tamper breaks a ledger for good: it takes one in memory, so leave out --database and --data",
+      "--tamper corrupts the ledger, so it only works in memory: remove --database and --data",
     );
   }
   if (events !== undefined) {
     throw new CannotRun(
-      `--events makes a ledger in memory: leave out --database and --data, or add the events to the one that is kept with \`evenly apply ${events}\``,
+      `--events creates an in-memory ledger: remove --database and --data, or add the events to a stored ledger with \`evenly apply ${events}\``,
     );
   }
 }
@@ -137,7 +137,7 @@ function refuseProblems({ events }: LedgerOptions, applications: readonly Applic
   for (const application of applications) {
     if (application.tag === "refused") {
       const { event, problem } = application;
-      throw new CannotRun(`${events}: event ${event.id} is refused: ${inWords(problem)}`);
+      throw new CannotRun(`${events}: event ${event.id} was rejected: ${inWords(problem)}`);
     }
   }
 }

@@ -9,7 +9,7 @@ import { retrying } from "../store/retry.ts";
 import { openLocked } from "./folder-lock.ts";
 
 /** Where a ledger is: on a server, in a folder, or by default in memory. */
-export type Place = {
+export type LocationFlags = {
   readonly database?: string | undefined;
   readonly data?: string | undefined;
 };
@@ -28,7 +28,7 @@ export type OpenProblem = {
 
 /** Opens the database of a place. Only `make` creates a missing folder. */
 export async function openPlace(
-  { database, data }: Place,
+  { database, data }: LocationFlags,
   use: Use,
 ): Promise<Outcome<Database, OpenProblem>> {
   if (data !== undefined) return openFolder(data, use);
@@ -64,6 +64,6 @@ async function openFolder(folder: string, use: Use): Promise<Outcome<Database, O
 function withoutLedger(folder: string): string | undefined {
   const is = statSync(folder, { throwIfNoEntry: false });
   if (is?.isDirectory() === false || existsSync(join(folder, "PG_VERSION"))) return undefined;
-  const has = is === undefined ? "does not exist" : "is a folder without one";
-  return `there is no ledger here: ${folder} ${has}. Correct its name, or make a ledger with \`evenly migrate --data FOLDER\``;
+  const has = is === undefined ? "does not exist" : "does not contain one";
+  return `no ledger found: ${folder} ${has}. Check the path, or create a ledger with \`evenly migrate --data FOLDER\``;
 }

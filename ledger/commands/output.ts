@@ -4,7 +4,7 @@ import { readBook } from "../reads/book.ts";
 import type { Database } from "../store/database.ts";
 import type { Result } from "../types.ts";
 import type { LedgerOptions } from "./open-ledger.ts";
-import type { Place } from "./open-place.ts";
+import type { LocationFlags } from "./open-place.ts";
 import type { World } from "./world.ts";
 
 export type OutputOptions = {
@@ -38,26 +38,25 @@ export async function bookIfAsked(
 }
 
 /** Returns the stored ledger that the flags name, or else the user's default folder. */
-export function requirePlace(world: World, { database, data }: Place): Place {
+export function requirePlace(world: World, { database, data }: LocationFlags): LocationFlags {
   if (database !== undefined || data !== undefined) return { database, data };
-  return ownLedger(world, "which ledger? Give --database URL or --data FOLDER");
+  return ownLedger(world, "no ledger specified: pass --database URL or --data FOLDER");
 }
 
 /** Like `requirePlace`, but also accepts a ledger in memory made by `--events`. */
 export function requireLedger(world: World, options: LedgerOptions): LedgerOptions {
   const { database, data, events } = options;
   if (database !== undefined || data !== undefined || events !== undefined) return options;
-  const nowhere =
-    "there is no ledger to look at: give --database URL, --data FOLDER or --events FILE";
+  const nowhere = "no ledger specified: pass --database URL, --data FOLDER or --events FILE";
   return { ...options, ...ownLedger(world, nowhere) };
 }
 
 /** Returns the user's default folder. Throws on a page, or if the folder holds no ledger yet. */
-function ownLedger({ person }: World, nowhere: string): Place {
+function ownLedger({ person }: World, nowhere: string): LocationFlags {
   const own = person?.ownFolder();
   if (own?.hasLedger === true) return { data: own.path };
   const first =
-    own === undefined ? "" : `. \`evenly group add Trip Asha Jonas\` makes one in ${own.path}`;
+    own === undefined ? "" : `. \`evenly group add Trip Asha Jonas\` creates one in ${own.path}`;
   throw new CannotRun(`${nowhere}${first}`);
 }
 

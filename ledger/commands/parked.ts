@@ -6,12 +6,12 @@ import type { ParkedProblem } from "../delivery/parked.ts";
 import { dropParked, listParked, retryParked } from "../delivery/parked.ts";
 import { parkedAdvice, parkedText, retriedText } from "../report/relay-text.ts";
 import { withLedger, withLedgerTo } from "./open-ledger.ts";
-import type { Place } from "./open-place.ts";
+import type { LocationFlags } from "./open-place.ts";
 import type { OutputOptions } from "./output.ts";
 import { deliverReport, requirePlace } from "./output.ts";
 import type { World } from "./world.ts";
 
-type Options = Place & OutputOptions;
+type Options = LocationFlags & OutputOptions;
 type OneOptions = Options & { readonly event: string };
 
 /** `evenly parked list`: 1 when there are any. */
@@ -73,9 +73,9 @@ function report(
   deliverReport(world, { text, json }, options);
 }
 
-function requireEvent(world: World, options: OneOptions): Place {
+function requireEvent(world: World, options: OneOptions): LocationFlags {
   if (!idSchema.safeParse(options.event).success) {
-    throw new CannotRun(`"${options.event}" is not an event id: expected a UUID in lower case`);
+    throw new CannotRun(`"${options.event}" is not an event id: expected a lowercase UUID`);
   }
   return requirePlace(world, options);
 }
@@ -86,6 +86,6 @@ function notParked(event: string): ParkedProblem {
 
 function parkedWords({ code, event }: ParkedProblem): string {
   return code === "not_parked"
-    ? `no event ${event} is parked: \`evenly parked list\` says which are`
-    : `event ${event} is none that this program can read: a newer one may, or drop it`;
+    ? `no event ${event} is parked: see \`evenly parked list\``
+    : `event ${event} cannot be read by this version: upgrade evenly, or drop the event`;
 }

@@ -153,8 +153,8 @@ test("heads that were kept: the same ledger has them, and a shorter one is found
   const shorter = await evenly("verify-ledger", "--events", "short.json", ...anchor);
   expect([whole.status, whole.out]).toEqual([0, expect.stringContaining("\nclean\n")]);
   expect(shorter.status).toBe(1);
-  expect(shorter.out).toContain("heads\n  journal 6 of Test group was kept as ");
-  expect(shorter.out).toContain("the chain ends before it\n1 finding\n");
+  expect(shorter.out).toContain("heads\n  journal 6 of Test group was anchored as ");
+  expect(shorter.out).toContain("the chain now ends before it\n1 finding\n");
 });
 
 test("balances, now and as of a day", async () => {
@@ -174,7 +174,7 @@ test("feed, in both languages: a write-off does not read like a payment", async 
       "Test group",
       "  2026-10-03  Ann paid 9.00 EUR for “Supper”, shared by Ann, Bea and Cal.",
       "  2026-10-03  Corrected: Ann paid 10.00 EUR for “Supper”, shared by Ann, Bea and Cal.",
-      "  2026-10-06  Ann let go of 0.33 EUR that Bea owed. No money moved.",
+      "  2026-10-06  Ann forgave 0.33 EUR that Bea owed. No money moved.",
       "  2026-10-03  Ann paid 0.07 EUR for “Supper”, shared by Ann, Bea and Cal.",
       "  2026-10-03  “Supper” (0.07 EUR) was deleted.",
       "",
@@ -198,19 +198,19 @@ describe("what cannot run writes nothing, opens nothing it need not, and says ho
   test.each([
     [
       ["verify-ledger"],
-      "there is no ledger to look at: give --database URL, --data FOLDER or --events FILE",
+      "no ledger specified: pass --database URL, --data FOLDER or --events FILE",
       0,
     ],
     [["verify-ledger", "--events", "none.json", "--result", "v"], "cannot read none.json", 0],
     [
       ["verify-ledger", "--events", "broken.json", "--result", "v"],
-      "broken.json:2:13: this is not valid JSON: expected a value, found `}`",
+      "broken.json:2:13: invalid JSON: expected a value, found `}`",
       0,
     ],
-    [["apply", "broken.json", "--result", "v"], "broken.json:2:13: this is not valid JSON", 0],
+    [["apply", "broken.json", "--result", "v"], "broken.json:2:13: invalid JSON", 0],
     [
       ["verify-ledger", "--events", "refused.json", "--result", "v"],
-      `refused.json: event ${id("e1")} is refused: expense:${id("1")} is not recorded, and this builds on its version 1`,
+      `refused.json: event ${id("e1")} was rejected: expense:${id("1")} is not recorded, but this event is based on its version 1`,
       1,
     ],
     [
@@ -220,24 +220,20 @@ describe("what cannot run writes nothing, opens nothing it need not, and says ho
     ],
     [
       ["rebuild-balances", "kyoto", "--events", "events.json"],
-      '"kyoto" is not a group id: expected a UUID in lower case',
+      '"kyoto" is not a group id: expected a lowercase UUID',
       0,
     ],
     [
       ["verify-ledger", "--events", "events.json", "--anchor", "script.json"],
-      "script.json: not the heads of a ledger: /schema: ",
+      "script.json: not a valid heads file: /schema: ",
       0,
     ],
     [
       ["balances", "--events", "events.json", "--as-of", "2026-02-30"],
-      '--as-of "2026-02-30" is not a date',
+      '--as-of "2026-02-30" is not a valid date',
       0,
     ],
-    [
-      ["migrate"],
-      "there is nothing to migrate: give --database URL, --data FOLDER, or --schema FILE",
-      0,
-    ],
+    [["migrate"], "nothing to migrate: pass --database URL, --data FOLDER, or --schema FILE", 0],
     [["verify"], 'evenly: unknown command "verify".', 0],
     [
       ["feed", "--language", "fr", "--events", "events.json"],
@@ -339,7 +335,7 @@ describe("the program as it is started", () => {
       const rebuilt = start("rebuild-balances", id("91"), "--database", server.url("shop"));
       expect(rebuilt.stderr).toBe(
         'evenly: permission denied to create temporary tables in database "postgres": ' +
-          "a rebuild writes balances, and keeps what it found in a temporary table\n",
+          "a rebuild needs privileges to write balances and to create temporary tables\n",
       );
       expect(rebuilt.status).toBe(2);
     } finally {
@@ -349,7 +345,7 @@ describe("the program as it is started", () => {
     expect(gone.stderr).toContain("evenly: cannot reach the database: ");
     expect(gone.status).toBe(2);
     const both = start("balances", "--database", server.url(), "--data", "ledger");
-    expect(both.stderr).toContain("give --database or --data, not both");
+    expect(both.stderr).toContain("pass either --database or --data, not both");
   });
 
   test.each([
@@ -369,15 +365,15 @@ describe("the program as it is started", () => {
 
 describe("what is kept is relayed, looked at and exchanged", () => {
   test.each([
-    [["paid", "--events", "events.json"], 0, "nobody paid anybody"],
-    [["settle-up", "--events", "events.json"], 0, "no fewer than 2 payments"],
+    [["paid", "--events", "events.json"], 0, "no payments"],
+    [["settle-up", "--events", "events.json"], 0, "the minimum is 2 payments"],
     [["export", "--events", "events.json", "--to", "hledger"], 0, "commodity 1000.00 EUR"],
     [["balances", "--events", "events.json", "--recorded-until", "yesterday"], 2, ""],
     [["relay", "--data", "x"], 0, "read 0: 0 applied, 0 known, 0 waiting, 0 parked"],
     [["relay", "--data", "x", "--follow"], 0, "read 0"],
     [["relay", "rebase", "--data", "x"], 0, "the outbox is in epoch 2"],
-    [["status", "--data", "x"], 0, "0 events are not handed over"],
-    [["parked", "list", "--data", "x"], 0, "nothing is parked"],
+    [["status", "--data", "x"], 0, "0 events are undelivered"],
+    [["parked", "list", "--data", "x"], 0, "no parked events"],
     [["parked", "retry", id("e1"), "--data", "x"], 2, ""],
     [["parked", "drop", "e1", "--because", "no", "--data", "x"], 2, ""],
     [["relay"], 2, ""],

@@ -32,7 +32,7 @@ export async function balancesCommand(
   const { recordedUntil = null } = options;
   if (recordedUntil !== null && !isInstant(recordedUntil)) {
     throw new CannotRun(
-      `--recorded-until "${recordedUntil}" is not a timestamp: write one such as 2026-10-03T09:12:00.000Z`,
+      `--recorded-until "${recordedUntil}" is not a timestamp: use the format 2026-10-03T09:12:00.000Z`,
     );
   }
   const balances = await withLedger(world, place, async (database) =>
@@ -72,7 +72,5 @@ export async function paidCommand(
 
 function dayOf({ asOf }: { readonly asOf?: string | undefined }): string | null {
   if (asOf === undefined || isCalendarDate(asOf)) return asOf ?? null;
-  throw new CannotRun(
-    `--as-of "${asOf}" is not a date: write a date that exists, such as 2026-10-03`,
-  );
+  throw new CannotRun(`--as-of "${asOf}" is not a valid date: use the format 2026-10-03`);
 }

@@ -19,7 +19,7 @@ export async function rebuildCommand(
   const place = requireLedger(world, options);
   const { group } = options;
   if (group !== undefined && !idSchema.safeParse(group).success) {
-    throw new CannotRun(`"${group}" is not a group id: expected a UUID in lower case`);
+    throw new CannotRun(`"${group}" is not a group id: expected a lowercase UUID`);
   }
   const report = await withLedgerTo("change", world, place, async (database) => {
     world.progress("rebuilding");
@@ -38,6 +38,6 @@ export async function rebuildCommand(
 function withoutRight(error: unknown): never {
   if (!(error instanceof Error) || sqlStateOf(error) !== SQL_STATE.notPermitted) throw error;
   throw new CannotRun(
-    `${error.message}: a rebuild writes balances, and keeps what it found in a temporary table`,
+    `${error.message}: a rebuild needs privileges to write balances and to create temporary tables`,
   );
 }

@@ -6,12 +6,12 @@ import { relayRound } from "../delivery/relay.ts";
 import { foreignWords, relayText } from "../report/relay-text.ts";
 import type { Database } from "../store/database.ts";
 import { withLedgerTo } from "./open-ledger.ts";
-import type { Place } from "./open-place.ts";
+import type { LocationFlags } from "./open-place.ts";
 import type { OutputOptions } from "./output.ts";
 import { deliverReport, requirePlace } from "./output.ts";
 import type { World } from "./world.ts";
 
-type RelayOptions = Place &
+type RelayOptions = LocationFlags &
   OutputOptions & { readonly follow: boolean; readonly every: number; readonly batch: number };
 
 /**
@@ -44,18 +44,18 @@ async function relayAll(
       waiting: round.waiting,
       parked: sum.parked + round.parked,
     };
-    world.progress(`handed over ${sum.read} events`);
+    world.progress(`delivered ${sum.read} events`);
     if (round.read === batch) continue;
     if (!follow || !(await world.pause(every))) return { schema: "evenly.relay/1", ...sum };
   }
 }
 
 /** `evenly relay rebase`, as the owner. */
-export async function rebaseCommand(world: World, options: Place): Promise<number> {
+export async function rebaseCommand(world: World, options: LocationFlags): Promise<number> {
   const place = requirePlace(world, options);
   const epoch = await withLedgerTo("change", world, place, (database) =>
-    rebase(database, "rebased: the transaction ids start again"),
+    rebase(database, "rebased onto the transaction ids of this cluster"),
   );
-  world.out(`the outbox is in epoch ${epoch}: the next relay hands over what was not dealt with\n`);
+  world.out(`the outbox is in epoch ${epoch}: the next relay run delivers the pending events\n`);
   return 0;
 }

@@ -43,7 +43,7 @@ export async function settleUpCommand(world: World, options: Options): Promise<n
 function ratesOf({ in: into, rate: rates }: Options): Rates | undefined {
   if (into !== undefined) return { into: into.toUpperCase(), rates };
   if (rates.length === 0) return undefined;
-  throw new CannotRun("--rate says what money is worth in another currency: name that with --in");
+  throw new CannotRun("--rate needs a target currency: pass --in CURRENCY");
 }
 
 function inCurrency(read: Balances, rates: Rates): Balances {
@@ -61,7 +61,7 @@ function recordPayments(
 ): Promise<number> {
   if (events !== undefined) {
     throw new CannotRun(
-      "--record writes to a ledger that is kept, and --events makes one in memory",
+      "--record needs a stored ledger, but --events creates one in memory: use --data or --database",
     );
   }
   const settling = {

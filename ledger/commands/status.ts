@@ -2,7 +2,7 @@ import { encodeStatus } from "@receipts/formats/ledger/status.ts";
 import { readStatus } from "../reads/status.ts";
 import { statusText } from "../report/relay-text.ts";
 import { withLedger } from "./open-ledger.ts";
-import type { Place } from "./open-place.ts";
+import type { LocationFlags } from "./open-place.ts";
 import type { OutputOptions } from "./output.ts";
 import { deliverReport, requirePlace } from "./output.ts";
 import type { World } from "./world.ts";
@@ -10,7 +10,7 @@ import type { World } from "./world.ts";
 /** `evenly status`: 1 when the oldest event was not handed over for too long, or one is parked. */
 export async function statusCommand(
   world: World,
-  options: Place & OutputOptions & { readonly alertAfter: number },
+  options: LocationFlags & OutputOptions & { readonly alertAfter: number },
 ): Promise<number> {
   const place = requirePlace(world, options);
   const status = await withLedger(world, place, readStatus);

@@ -10,7 +10,7 @@ export function thisMachine(): LedgerNeeds {
   return {
     open: async (place, use) => {
       if (place.database !== undefined && place.data !== undefined) {
-        throw new CannotRun("a ledger is in one place: give --database or --data, not both");
+        throw new CannotRun("pass either --database or --data, not both");
       }
       const opened = await openPlace(place, use);
       if (!opened.ok) throw new CannotRun(opened.problem.message);

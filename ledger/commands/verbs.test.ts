@@ -49,14 +49,14 @@ test("a person's own ledger is made and named by the first group, and by nothing
   for (const line of ["balances", "feed", "settle-up", "verify-ledger", "status", "parked list"]) {
     const { status, err } = await run(...line.split(" "));
     expect({ line, status }).toEqual({ line, status: 2 });
-    expect(err).toContain("`evenly group add Trip Asha Jonas` makes one in /home/asha/evenly");
+    expect(err).toContain("`evenly group add Trip Asha Jonas` creates one in /home/asha/evenly");
   }
   const early = await run("add", "Dinner", "12", "EUR", "--paid", "Asha", "--yes");
   expect(early).toMatchObject({ status: 2, err: expect.stringContaining("no ledger in /home") });
   expect(await run("group", "add", "Trip", "Asha", "Jonas", "--yes")).toMatchObject({
     status: 0,
-    out: "A new group, Trip: Asha and Jonas.\n",
-    err: "a new ledger in /home/asha/evenly\n",
+    out: "Created group Trip: Asha and Jonas.\n",
+    err: "creating a ledger in /home/asha/evenly\n",
   });
   expect(await run("add", "Dinner", "12", "EUR", "--paid", "Asha", "--yes")).toMatchObject({
     status: 0,
@@ -78,7 +78,7 @@ test("what will be written is shown, and written when somebody agrees", async ()
   // A name that is only near one is not written by a mere Enter.
   const near = await run(...dinner, "Jonsa");
   expect(near).toMatchObject({ status: 1, err: "nothing was written\n" });
-  expect(near.out).toContain("“Jonsa” is taken for Jonas\n");
+  expect(near.out).toContain("“Jonsa” is interpreted as Jonas\n");
   expect(await run(...dinner, "Jonsa")).toMatchObject({ status: 0, err: "written\n" });
   expect(asked).toEqual(
     ["[Y/n]", "[Y/n]", "[Y/n]", "[y/N]", "[y/N]"].map((it) => `Write this? ${it} `),
@@ -91,7 +91,7 @@ test("where nobody can be asked, nothing is written without --yes, and no name i
   const dinner = ["add", "Dinner", "12", "EUR", "--paid"] as const;
   expect(await run(...dinner, "Asha")).toMatchObject({
     status: 2,
-    err: "evenly: nothing was written, since nobody can be asked here: add --yes\n",
+    err: "evenly: nothing was written: confirmation needs a terminal. Pass --yes to skip it\n",
   });
   expect(await run(...dinner, "Jonsa", "--yes")).toMatchObject({
     status: 2,

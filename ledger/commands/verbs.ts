@@ -1,4 +1,12 @@
-import type { Choice, Editing, Forgiveness, Leaving, Paying, People, Spending } from "../types.ts";
+import type {
+  AddInput,
+  AddPeopleInput,
+  EditInput,
+  EntrySelector,
+  ForgiveInput,
+  LeaveInput,
+  PayInput,
+} from "../types.ts";
 import { addExpense, addForgiveness, addPayment } from "../verbs/add.ts";
 import { deleteEntry, undoEntry } from "../verbs/correct.ts";
 import { editEntry } from "../verbs/edit.ts";
@@ -6,7 +14,7 @@ import { joined } from "../verbs/find-name.ts";
 import { knownGroups, presentIn } from "../verbs/groups.ts";
 import { addPeople, leave, rename } from "../verbs/people.ts";
 import { withLedger } from "./open-ledger.ts";
-import type { Place } from "./open-place.ts";
+import type { LocationFlags } from "./open-place.ts";
 import { requirePlace } from "./output.ts";
 import type { World } from "./world.ts";
 import type { WritingOptions } from "./write-down.ts";
@@ -17,7 +25,7 @@ type InCurrency = { readonly amount: string; readonly currency: string };
 /** `evenly add TITLE AMOUNT CURRENCY --paid WHO` */
 export function addCommand(
   world: World,
-  { amount, currency, ...given }: WritingOptions & Spending & InCurrency,
+  { amount, currency, ...given }: WritingOptions & AddInput & InCurrency,
 ): Promise<number> {
   const { for: shared = [] } = given;
   const spending = {
@@ -33,7 +41,7 @@ export function addCommand(
 /** `evenly pay FROM TO AMOUNT CURRENCY` */
 export function payCommand(
   world: World,
-  { amount, currency, ...given }: WritingOptions & Paying & InCurrency,
+  { amount, currency, ...given }: WritingOptions & PayInput & InCurrency,
 ): Promise<number> {
   const paying = { ...dated(world, given), amount: `${amount} ${currency}` };
   return writeDown(world, given, {
@@ -44,7 +52,7 @@ export function payCommand(
 /** `evenly forgive CREDITOR DEBTOR AMOUNT CURRENCY` */
 export function forgiveCommand(
   world: World,
-  { amount, currency, ...given }: WritingOptions & Forgiveness & InCurrency,
+  { amount, currency, ...given }: WritingOptions & ForgiveInput & InCurrency,
 ): Promise<number> {
   const forgiveness = { ...dated(world, given), amount: `${amount} ${currency}` };
   return writeDown(world, given, {
@@ -61,7 +69,7 @@ export function editCommand(
     amount,
     ...given
   }: WritingOptions &
-    Choice & {
+    EntrySelector & {
       readonly entry: string;
       readonly title?: string | undefined;
       readonly date?: string | undefined;
@@ -71,7 +79,7 @@ export function editCommand(
     },
 ): Promise<number> {
   const { entry, group, title, date } = given;
-  const editing: Editing = {
+  const editing: EditInput = {
     ...{ entry, group, title, date },
     amount: amount.length === 0 ? undefined : amount.join(" "),
     paid: paid.length === 0 ? undefined : paid,
@@ -85,7 +93,7 @@ export function editCommand(
 /** `evenly delete ENTRY` */
 export function deleteCommand(
   world: World,
-  given: WritingOptions & Choice & { readonly entry: string },
+  given: WritingOptions & EntrySelector & { readonly entry: string },
 ): Promise<number> {
   return writeDown(world, given, {
     work: (database, writing) => deleteEntry(database, given, writing),
@@ -93,14 +101,17 @@ export function deleteCommand(
 }
 
 /** `evenly undo [ENTRY]` */
-export function undoCommand(world: World, given: WritingOptions & Choice): Promise<number> {
+export function undoCommand(world: World, given: WritingOptions & EntrySelector): Promise<number> {
   return writeDown(world, given, {
     work: (database, writing) => undoEntry(database, given, writing),
   });
 }
 
 /** `evenly group add GROUP MEMBERS…` */
-export function groupAddCommand(world: World, given: WritingOptions & People): Promise<number> {
+export function groupAddCommand(
+  world: World,
+  given: WritingOptions & AddPeopleInput,
+): Promise<number> {
   return writeDown(world, given, {
     use: "make",
     work: (database, writing) => addPeople(database, given, writing),
@@ -108,7 +119,10 @@ export function groupAddCommand(world: World, given: WritingOptions & People): P
 }
 
 /** `evenly group leave MEMBER` */
-export function groupLeaveCommand(world: World, given: WritingOptions & Leaving): Promise<number> {
+export function groupLeaveCommand(
+  world: World,
+  given: WritingOptions & LeaveInput,
+): Promise<number> {
   const leaving = dated(world, given);
   return writeDown(world, given, {
     work: (database, writing) => leave(database, leaving, writing),
@@ -116,7 +130,7 @@ export function groupLeaveCommand(world: World, given: WritingOptions & Leaving)
 }
 
 /** `evenly group list` */
-export async function groupListCommand(world: World, given: Place): Promise<number> {
+export async function groupListCommand(world: World, given: LocationFlags): Promise<number> {
   const place = requirePlace(world, given);
   const groups = await withLedger(world, place, (database) =>
     database.transaction("snapshot", knownGroups),
@@ -126,7 +140,7 @@ export async function groupListCommand(world: World, given: Place): Promise<numb
     const left = gone.map(({ name, left: day }) => `; ${name} left on ${day}`).join("");
     return `${group.name}: ${joined(presentIn(group).map(({ name }) => name))}${left}\n`;
   });
-  world.out(lines.length === 0 ? "there is no group yet\n" : lines.join(""));
+  world.out(lines.length === 0 ? "no groups yet\n" : lines.join(""));
   return 0;
 }
 

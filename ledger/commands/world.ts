@@ -3,12 +3,12 @@ import { CannotRun } from "@receipts/command-line/world.ts";
 import { readPlainJson } from "@receipts/formats/json/plain-json.ts";
 import type { Stamps } from "../journal/stamps.ts";
 import type { Database } from "../store/database.ts";
-import type { Place, Use } from "./open-place.ts";
+import type { LocationFlags, Use } from "./open-place.ts";
 
 /** What a command of `evenly` needs besides files and a terminal. */
 export type LedgerNeeds = {
   /** Opens a database. Only `make` creates a missing folder. */
-  readonly open: (place: Place, use: Use) => Promise<Database>;
+  readonly open: (place: LocationFlags, use: Use) => Promise<Database>;
   /** Waits, and returns false early if the process is asked to end. */
   readonly pause: (milliseconds: number) => Promise<boolean>;
   /** The machine's clock and randomness. */
@@ -42,5 +42,5 @@ export function readJson(world: World, path: string): unknown {
   const read = readPlainJson(readText(world, path));
   if (read.ok) return read.value;
   const { line, column, message } = read.problem;
-  throw new CannotRun(`${path}:${line}:${column}: this is not valid JSON: ${message}`);
+  throw new CannotRun(`${path}:${line}:${column}: invalid JSON: ${message}`);
 }

@@ -1,17 +1,17 @@
 import { CannotRun } from "@receipts/command-line/world.ts";
 import type { Database } from "../store/database.ts";
-import type { Result, Writing, Written } from "../types.ts";
+import type { Result, WriteOptions, WriteResult } from "../types.ts";
 import { withLedgerTo } from "./open-ledger.ts";
-import type { Place, Use } from "./open-place.ts";
+import type { LocationFlags, Use } from "./open-place.ts";
 import { orCannotRun } from "./output.ts";
 import type { World } from "./world.ts";
 
-export type WritingOptions = Place & {
+export type WritingOptions = LocationFlags & {
   /** Write without asking. */
   readonly yes: boolean;
 };
 
-type Work = (database: Database, writing: Writing) => Promise<Result<Written>>;
+type Work = (database: Database, writing: WriteOptions) => Promise<Result<WriteResult>>;
 
 /** Shows a preview and writes after the user confirms, or at once with `--yes`. Status 1 if the user declines. */
 export async function writeDown(
@@ -47,32 +47,35 @@ export async function writeDown(
 }
 
 /** Returns where to write, and announces the default folder when it is first created. */
-function placeFor(world: World, { database, data }: Place, use: Use): Place {
+function placeFor(world: World, { database, data }: LocationFlags, use: Use): LocationFlags {
   if (database !== undefined || data !== undefined) return { database, data };
   const own = world.person?.ownFolder();
-  if (own === undefined) throw new CannotRun("which ledger? Give --database URL or --data FOLDER");
+  if (own === undefined)
+    throw new CannotRun("no ledger specified: pass --database URL or --data FOLDER");
   if (own.hasLedger) return { data: own.path };
   if (use !== "make") {
     throw new CannotRun(
-      `there is no ledger in ${own.path} yet: \`evenly group add Trip Asha Jonas\` makes one, or give --database URL or --data FOLDER`,
+      `no ledger in ${own.path} yet: \`evenly group add Trip Asha Jonas\` creates one, or pass --database URL or --data FOLDER`,
     );
   }
-  world.error(`a new ledger in ${own.path}\n`);
+  world.error(`creating a ledger in ${own.path}\n`);
   return { data: own.path };
 }
 
-async function agrees(world: World, planned: Written): Promise<boolean> {
+async function agrees(world: World, planned: WriteResult): Promise<boolean> {
   say(world, planned);
   const isSure = planned.guesses.length === 0;
   const answer = await world.person?.ask(isSure ? "Write this? [Y/n] " : "Write this? [y/N] ");
   if (answer === undefined) {
-    throw new CannotRun("nothing was written, since nobody can be asked here: add --yes");
+    throw new CannotRun(
+      "nothing was written: confirmation needs a terminal. Pass --yes to skip it",
+    );
   }
   const word = answer.trim().toLowerCase();
   return word === "" ? isSure : "yes".startsWith(word);
 }
 
-function say(world: World, { text, guesses }: Written): void {
-  const taken = guesses.map(({ typed, name }) => `“${typed}” is taken for ${name}\n`);
+function say(world: World, { text, guesses }: WriteResult): void {
+  const taken = guesses.map(({ typed, name }) => `“${typed}” is interpreted as ${name}\n`);
   world.out(`${taken.join("")}${text}\n`);
 }

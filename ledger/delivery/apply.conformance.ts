@@ -352,7 +352,7 @@ export function applyConformance({ fresh }: Ledgers): void {
         "the payers paid 800 of 900 minor units, off by -100",
       );
       expect(inWords({ code: "unbalanced", currency: "INR", sum: 500n })).toBe(
-        "the lines in INR add up to 5.00 INR instead of 0",
+        "the postings in INR add up to 5.00 INR instead of 0",
       );
     });
   });

@@ -43,17 +43,17 @@ describe("what is wrong with a file: where, what was expected, what was found, h
     [
       '"minor": "5"',
       '"minor": "9223372036854775808"',
-      '$.events[1].amount.minor: expected minor units between -9223372036854775807 and 9223372036854775807, which is what an int64 holds, found "9223372036854775808". Correct the value.',
+      '$.events[1].amount.minor: expected minor units between -9223372036854775807 and 9223372036854775807, the range of an int64, found "9223372036854775808". Correct the value.',
     ],
     [
       '"date": "2026-10-03"',
       '"date": "2026-02-30"',
-      '$.events[0].date: expected a date that exists, written 2026-10-03, found "2026-02-30". Correct the value.',
+      '$.events[0].date: expected a valid date in the format 2026-10-03, found "2026-02-30". Correct the value.',
     ],
     [
       '"at": "2026-10-03T09:12:00.000Z"',
       '"at": "2026-10-03T09:12:00Z"',
-      '$.events[0].at: expected an instant in UTC with milliseconds, written 2026-10-03T09:12:00.000Z, found "2026-10-03T09:12:00Z". Correct the value.',
+      '$.events[0].at: expected a UTC timestamp with milliseconds in the format 2026-10-03T09:12:00.000Z, found "2026-10-03T09:12:00Z". Correct the value.',
     ],
     [
       '"mode": "equal"',
@@ -63,7 +63,7 @@ describe("what is wrong with a file: where, what was expected, what was found, h
     [
       '"title": "Supper",',
       "",
-      "$.events[0].title: expected one line of 1 to 200 characters without spaces at its ends, found nothing. Add the field.",
+      "$.events[0].title: expected one line of 1 to 200 characters without leading or trailing spaces, found nothing. Add the field.",
     ],
     [
       '"title": "Supper"',
@@ -78,7 +78,7 @@ describe("what is wrong with a file: where, what was expected, what was found, h
     [
       '"version": 1',
       '"version": 2',
-      "$.events[0].version: expected 1, because a new expense starts there, found the number 2. Correct the value.",
+      "$.events[0].version: expected 1, because a new expense starts at version 1, found the number 2. Correct the value.",
     ],
     [
       '"currency": "EUR"',
@@ -93,7 +93,7 @@ describe("what is wrong with a file: where, what was expected, what was found, h
     [
       '"mode": "equal"',
       '"mode": "equal", "remainder": "in_turns"',
-      '$.schema: expected "evenly.events/2", since version 1 has not all that the file tells, found "evenly.events/1". Correct the value.',
+      '$.schema: expected "evenly.events/2", because the file uses features that version 1 lacks, found "evenly.events/1". Correct the value.',
     ],
   ])("%s -> %s", (before, after, words) => {
     expect(good).toContain(before);

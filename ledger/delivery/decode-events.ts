@@ -51,7 +51,7 @@ function isOfSecondVersion(document: unknown): boolean {
 const needsSecondVersion: DecodeProblem = {
   code: "shape",
   path: "$.schema",
-  expected: '"evenly.events/2", since version 1 has not all that the file tells',
+  expected: '"evenly.events/2", because the file uses features that version 1 lacks',
   found: '"evenly.events/1"',
   mend: "Correct the value.",
 };

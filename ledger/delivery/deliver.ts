@@ -45,7 +45,8 @@ export type Handing = {
 /** Delivers one event: appends its journals, or parks it if the ledger cannot take it. */
 export async function deliver(database: Database, event: Event, stamps: Stamps): Promise<Delivery> {
   const delivery = await deliverPatiently(database, event, stamps, 0);
-  if (delivery.tag === "waiting") throw new Error(`event ${event.id} waits without patience`);
+  if (delivery.tag === "waiting")
+    throw new Error(`event ${event.id} is waiting although waiting is disabled`);
   return delivery;
 }
 

@@ -144,7 +144,7 @@ type HeldRow = {
 };
 
 function rowOf({ event, subject, since, news }: Held): HeldRow {
-  if (news === undefined) throw new Error(`event ${event} is held as it was`);
+  if (news === undefined) throw new Error(`event ${event} has no new hold reason`);
   const { of, reason } = news;
   const { group, type } = of;
   return { event, group, subject, type, payload: payloadText(of), reason: reason.code, since };

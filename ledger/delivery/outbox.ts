@@ -143,7 +143,7 @@ export async function rebase(database: Database, reason: string): Promise<number
       [reason],
     );
     await session.script("delete from relay_checkpoints");
-    if (row === undefined) throw new Error("there is no epoch to follow");
+    if (row === undefined) throw new Error("the outbox has no current epoch");
     return countOf(row, "epoch");
   });
 }

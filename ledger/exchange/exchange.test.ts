@@ -191,17 +191,17 @@ describe("import from Splitwise", () => {
   });
 
   test.each([
-    ["2026-10-03,A,General,10.00,EUR,5.00,-4.99,0.00", "adds up to 0.01 EUR instead of 0"],
+    ["2026-10-03,A,General,10.00,EUR,5.00,-4.99,0.00", "add up to 0.01 EUR instead of 0"],
     [
       "2026-10-03,A,General,10.00,EUR,11.00,-11.00,0.00",
-      "cost 10.00 EUR, and people lent 11.00 EUR",
+      "cost is 10.00 EUR, but members lent 11.00 EUR",
     ],
-    ["2026-10-03,A,General,10.00,EUR,5.00,-5.00", "7 cells where the heading has 8"],
-    ["03/10/2026,A,General,10.00,EUR,5.00,-5.00,0", '"03/10/2026" may be one of two days'],
+    ["2026-10-03,A,General,10.00,EUR,5.00,-5.00", "7 cells, but the header has 8"],
+    ["03/10/2026,A,General,10.00,EUR,5.00,-5.00,0", '"03/10/2026" is an ambiguous date'],
     ["3 Okt,A,General,10.00,EUR,5.00,-5.00,0", '"3 Okt" is not a date'],
     ["2026-10-03,A,General,10.00,EURO,5.00,-5.00,0", '"EURO" is not an ISO 4217 currency'],
-    ["2026-10-03,A,General,10.5,JPY,5,-5,0", '"10.5" is not an amount'],
-    ["2026-10-03,A,General,10.00,EUR,5.005,-5.005,0", '"5.005" is not an amount'],
+    ["2026-10-03,A,General,10.5,JPY,5,-5,0", '"10.5" is not a valid amount'],
+    ["2026-10-03,A,General,10.00,EUR,5.005,-5.005,0", '"5.005" is not a valid amount'],
     [`2026-10-03,${"a".repeat(201)},General,10.00,EUR,5.00,-5.00,0`, "longer than 200 characters"],
   ])("%s is refused: %s", async (row, words) => {
     const good = "2026-10-03,A,General,10.00,EUR,5.00,-5.00,0.00";
@@ -215,13 +215,13 @@ describe("import from Splitwise", () => {
   test.each([
     ["", "the file is empty"],
     ["Date,Amount\n", "expected Date"],
-    ['"', "in row 1 a quote is not closed"],
+    ['"', "in row 1 a quote is unclosed"],
     [file(" ").replace("Bea", "Ann"), 'two people are called "Ann"'],
     [file(" ").replace("Bea", ""), '"" is not a valid name for a person'],
     [file(" ").replace("Bea", "\ud800"), '"\\ud800" is not a valid name for a person'],
     [
       file(`2026-10-03,A,General,1.${"0".repeat(1e5)}1,EUR,0,0,0`),
-      "more characters is not an amount",
+      "more characters is not a valid amount",
     ],
     [file("x\n".repeat(200)), "and 100 more"],
   ])("%j is no such file", async (text, words) => {

@@ -42,13 +42,16 @@ describe("exports of Splitwise", () => {
 
   const heading = "Date,Description,Category,Cost,Currency,Ann,Bea\n";
   test.each([
-    ["10/4/2026,A,General,10.00,EUR,5.00,-5.00", "may be one of two days: say --dates day-first"],
+    ["10/4/2026,A,General,10.00,EUR,5.00,-5.00", "is an ambiguous date: pass --dates day-first"],
     [
       "10/14/2026,A,General,10.00,EUR,5.00,-5.00\n14/10/2026,A,General,10.00,EUR,5.00,-5.00",
-      'in "14/10/2026" the day comes first, and in "10/14/2026" the month',
+      '"14/10/2026" is day-first but "10/14/2026" is month-first',
     ],
-    ['2026-10-04,A,General,"2,000",EUR,"1,000","-1,000"', '"2,000" may have thousands or decimals'],
-    ["2026-10-04,A,,,EUR,5.00,-5.00", "it has neither a category nor a cost"],
+    [
+      '2026-10-04,A,General,"2,000",EUR,"1,000","-1,000"',
+      '"2,000" is ambiguous (thousands or decimal separator)',
+    ],
+    ["2026-10-04,A,,,EUR,5.00,-5.00", "the row has no category and no cost"],
   ])("%s is not guessed", (rows, words) => {
     expect(told(`${heading}${rows}\n`).join("\n")).toContain(words);
   });
@@ -61,7 +64,7 @@ describe("exports of Splitwise", () => {
 
   test("in a language that nobody knows here, a payment is not taken for an expense", () => {
     const text = `日付,説明,カテゴリ,金額,通貨,Ann,Bea\n2026-10-03,ありがとう,支払,4.00,EUR,-4.00,4.00\n`;
-    expect(told(text)[1]).toContain('say what the file calls payments, such as --payments "支払"');
+    expect(told(text)[1]).toContain('payment category, such as --payments "支払"');
     expect(told(text, { payments: "支払" })).toEqual([paid]);
     expect(told(text, { payments: "none" })).toEqual([
       "2026-10-03 ありがとう: Bea 4.00 EUR for Ann 4.00 EUR",
@@ -84,6 +87,6 @@ describe("exports of Splitwise", () => {
       lines.map((line) => line.toLowerCase()),
     );
     expect(told(text.normalize("NFD"))).toEqual(lines);
-    expect(told(text.replace("10.00", ""))[1]).toContain('row 2: "" is not an amount');
+    expect(told(text.replace("10.00", ""))[1]).toContain('row 2: "" is not a valid amount');
   });
 });

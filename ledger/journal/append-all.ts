@@ -141,5 +141,5 @@ function parametersOf(stamped: readonly Stamped[]): readonly SqlParameter[] {
 }
 
 function unanswered({ key }: JournalDraft): never {
-  throw new Error(`append_journals left ${key} unanswered`);
+  throw new Error(`append_journals returned no result for ${key}`);
 }

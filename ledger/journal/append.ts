@@ -68,7 +68,7 @@ export async function append(
     case "conflict":
       return refused(await conflict(session, draft));
     default:
-      throw new Error(`append_journal answered ${textOf(row, "outcome")}`);
+      throw new Error(`append_journal returned ${textOf(row, "outcome")}`);
   }
 }
 

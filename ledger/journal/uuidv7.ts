@@ -44,7 +44,7 @@ export function seededBits(seed: string): RandomBits {
     state = ((state ^ BigInt(byte)) * 0x100_0000_01b3n) & MASK_64;
   }
   return (count) => {
-    if (count > 64) throw new RangeError(`${count} bits asked of a 64-bit generator`);
+    if (count > 64) throw new RangeError(`${count} bits requested from a 64-bit generator`);
     state = (state + 0x9e37_79b9_7f4a_7c15n) & MASK_64;
     let mixed = ((state ^ (state >> 30n)) * 0xbf58_476d_1ce4_e5b9n) & MASK_64;
     mixed = ((mixed ^ (mixed >> 27n)) * 0x94d0_49bb_1331_11ebn) & MASK_64;

@@ -76,8 +76,8 @@ test("law: the order of the members changes nothing, and a refund is the mirror 
 });
 
 test("weights that say nothing are a fault of the caller", () => {
-  expect(() => apportion(5n, [])).toThrow("nothing to go by");
-  expect(() => apportion(5n, [{ member: "a", weight: 0n }])).toThrow("nothing to go by");
+  expect(() => apportion(5n, [])).toThrow("expected a positive sum");
+  expect(() => apportion(5n, [{ member: "a", weight: 0n }])).toThrow("expected a positive sum");
   expect(() =>
     apportion(5n, [
       { member: "a", weight: -1n },

@@ -43,7 +43,7 @@ function rounded(
   roundedUp: (quotas: Quotas) => ReadonlySet<string>,
 ): readonly Part[] {
   const whole = weights.reduce((sum, { weight }) => sum + weight, 0n);
-  if (whole <= 0n) throw new RangeError(`weights add up to ${whole}: nothing to go by`);
+  if (whole <= 0n) throw new RangeError(`weights add up to ${whole}: expected a positive sum`);
   const size = total < 0n ? -total : total;
   const quotas = weights.map(({ member, weight }): Quota => {
     if (weight < 0n) throw new RangeError(`the weight of ${member} is ${weight}`);

@@ -37,15 +37,15 @@ const english: FeedWords = {
   deleted: ({ title, ...told }) => `“${title}” (${amount(told)}) was deleted.`,
   settled: (told) => `${and(told.from)} paid ${and(told.to)} ${amount(told)}.`,
   unsettled: (told) =>
-    `The payment of ${amount(told)} from ${and(told.from)} to ${and(told.to)} was taken back.`,
+    `The payment of ${amount(told)} from ${and(told.from)} to ${and(told.to)} was reversed.`,
   writtenOff: (told) =>
-    `${and(told.to)} let go of ${amount(told)} that ${and(told.from)} owed. No money moved.`,
+    `${and(told.to)} forgave ${amount(told)} that ${and(told.from)} owed. No money moved.`,
   owedAgain: (told) =>
-    `${and(told.from)} owes ${and(told.to)} ${amount(told)} again, which had been let go.`,
+    `${and(told.from)} owes ${and(told.to)} ${amount(told)} again: the write-off was reversed.`,
   exchanged: (told) =>
     `${and(told.from)} exchanged ${amount(told)} for ${told.worth} with ${and(told.to)}.`,
   unexchanged: (told) =>
-    `The exchange of ${amount(told)} for ${told.worth} between ${and([...told.from, ...told.to])} was taken back.`,
+    `The exchange of ${amount(told)} for ${told.worth} between ${and([...told.from, ...told.to])} was reversed.`,
 };
 
 function spentEnglish(told: Told): string {

@@ -91,9 +91,9 @@ export function readsConformance({ fresh }: Ledgers): void {
         feedOf(book, language).groups[0]?.entries.map(({ text }) => text);
       expect(sentences("en")).toEqual([
         "Bea exchanged 2,000 JPY for 1,160.00 INR with Ann.",
-        "Ann let go of 0.60 EUR that Bea owed. No money moved.",
-        "The exchange of 2,000 JPY for 1,160.00 INR between Bea and Ann was taken back.",
-        "Bea owes Ann 0.60 EUR again, which had been let go.",
+        "Ann forgave 0.60 EUR that Bea owed. No money moved.",
+        "The exchange of 2,000 JPY for 1,160.00 INR between Bea and Ann was reversed.",
+        "Bea owes Ann 0.60 EUR again: the write-off was reversed.",
       ]);
       expect(sentences("ja")).toEqual([
         "BeaはAnnと、2,000 JPYを1,160.00 INRに両替した。",

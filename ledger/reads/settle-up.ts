@@ -71,7 +71,7 @@ function wayDown(
       (_, each) => (set & (1 << each)) !== 0 && most[set ^ (1 << each)] === wanted,
     );
     const taken = open[index];
-    if (taken === undefined) throw new Error(`no way down from ${set}`);
+    if (taken === undefined) throw new Error(`no partition found for ${set}`);
     part.push(taken);
     set ^= 1 << index;
     if (sums[set] === 0n) {

@@ -8,13 +8,13 @@ export function findWords(problem: FindProblem): string {
   switch (problem.code) {
     case "no_ledger": {
       const { database, tables } = problem;
-      const has = tables === 0 ? "is empty" : "has tables, but none of evenly";
-      return `there is no ledger here: the database "${database}" ${has}. Correct its address, or make a ledger with \`evenly migrate\``;
+      const has = tables === 0 ? "is empty" : "has no evenly tables";
+      return `no ledger found: the database "${database}" ${has}. Check the URL, or create a ledger with \`evenly migrate\``;
     }
     case "no_rights":
-      return `"${problem.login}" may not read this ledger: let its owner say \`grant ${problem.role} to "${problem.login}"\``;
+      return `"${problem.login}" has no permission to read this ledger: ask its owner to run \`grant ${problem.role} to "${problem.login}"\``;
     case "older":
-      return `the ledger is at ${problem.name}, and this program reads ${OLDEST_READ} or newer: let its owner run \`evenly migrate\``;
+      return `the ledger schema is at ${problem.name}, but this version needs ${OLDEST_READ} or newer: ask its owner to run \`evenly migrate\``;
     default:
       return migrationWords(problem);
   }
@@ -24,12 +24,12 @@ export function findWords(problem: FindProblem): string {
 export function migrationWords(problem: MigrationProblem): string {
   switch (problem.code) {
     case "newer":
-      return `the database has the migration ${problem.name}, which this program does not know: use a newer one`;
+      return `the database has the migration ${problem.name}, which this version does not know: upgrade evenly`;
     case "foreign":
-      return `another program keeps its history in the table ${problem.name}: give the ledger a separate database`;
+      return `another program stores its migration history in the table ${problem.name}: use a separate database for the ledger`;
     case "edited": {
       const [before, now] = [problem.applied.slice(0, 8), problem.now.slice(0, 8)];
-      return `${problem.name} was applied as ${before}, but it or one before it reads ${now} now: add a migration instead of editing one`;
+      return `${problem.name} was applied with digest ${before}, but the digest is now ${now}, so it or an earlier migration was edited: revert the edit and add a new migration`;
     }
   }
 }
@@ -37,7 +37,7 @@ export function migrationWords(problem: MigrationProblem): string {
 /** Explains a permission error during migration, and who can fix it. */
 export function mayNotMigrateWords(said: string): string {
   const advice = migratingAdvice.find(([sign]) => sign.test(said))?.[1];
-  return `this login may not migrate the ledger: ${said}. ${advice}`;
+  return `this role has no permission to migrate the ledger: ${said}. ${advice}`;
 }
 
 /** Explains why a server could not be opened, and what to do about it. */
@@ -51,7 +51,7 @@ export function unreachableWords(error: unknown): string {
 export function serverWords(error: unknown): string | undefined {
   const sign = `${codeOf(error)} ${messageOf(error)}`;
   const advice = workingAdvice.find(([state]) => state.test(sign))?.[1];
-  return advice === undefined ? undefined : `the database says: ${messageOf(error)}. ${advice}`;
+  return advice === undefined ? undefined : `database error: ${messageOf(error)}. ${advice}`;
 }
 
 type Advice = readonly (readonly [sign: RegExp, advice: string])[];
@@ -60,45 +60,48 @@ type Advice = readonly (readonly [sign: RegExp, advice: string])[];
 const migratingAdvice: Advice = [
   [
     / role/,
-    "Let a superuser say `create role ledger_app` where it is missing, and `grant ledger_app to` this login `with admin option`",
+    "Ask a superuser to run `create role ledger_app` if it is missing, and `grant ledger_app to YOUR_ROLE with admin option`",
   ],
-  [/ (schema|database) /, "Let the owner of the database grant this login `create` there"],
-  [/./, "Let the ledger's owner run `evenly migrate`"],
+  [/ (schema|database) /, "Ask the database owner to grant this role the `create` privilege"],
+  [/./, "Ask the ledger's owner to run `evenly migrate`"],
 ];
 
 /** Advice by system error code or SQLSTATE, or by the driver's message where it has no code. */
 const openingAdvice: Advice = [
   [
     /^(ECONNREFUSED|ENOENT|ETIMEDOUT|EHOSTUNREACH|ENETUNREACH)/,
-    "Start the server, or correct the address",
+    "Start the server, or check the URL",
   ],
-  [/^(ENOTFOUND|EAI_AGAIN|ERR_INVALID_URL)/, "Correct the address"],
-  [/^3D000/, "Correct its name, or make it with `createdb` and then `evenly migrate`"],
+  [/^(ENOTFOUND|EAI_AGAIN|ERR_INVALID_URL)/, "Check the URL"],
+  [/^3D000/, "Check the database name, or create it with `createdb` and then `evenly migrate`"],
   [
     /password must be a string/,
-    "The server wants a password: set PGPASSWORD, or write it into the address",
+    "The server requires a password: set PGPASSWORD, or include it in the URL",
   ],
-  [/^28/, "Correct the user or the password"],
+  [/^28/, "Check the user name and password"],
   [/^(53300|57P03)/, "Try again in a moment"],
 ];
 
 /** SQLSTATEs, or the classes that they begin with. */
 const workingAdvice: Advice = [
-  [/^(08|57P|ECONNRESET|EPIPE)|^\S* Connection terminated/, "Try again when the server answers"],
-  [/^25006/, "It takes no changes: give the address of the server that does"],
-  [/^(42501|22023 role)/, "Let the ledger's owner give this right"],
+  [
+    /^(08|57P|ECONNRESET|EPIPE)|^\S* Connection terminated/,
+    "Try again when the server is available",
+  ],
+  [/^25006/, "The server is read-only: connect to the primary"],
+  [/^(42501|22023 role)/, "Ask the ledger's owner to grant this privilege"],
   [
     /^(42P01|42883)/,
-    "A part of the ledger is missing: let its owner run `evenly migrate`, or restore it from a backup",
+    "Part of the ledger schema is missing: ask its owner to run `evenly migrate`, or restore it from a backup",
   ],
-  [/^(42P07|42710|42723)/, "Something else has this name: give the ledger a separate database"],
-  [/^(3F000)/, "Let the database's owner give this login a schema"],
-  [/^(53|54|58)/, "Mend the server, and try again"],
+  [/^(42P07|42710|42723)/, "Another object has this name: use a separate database for the ledger"],
+  [/^(3F000)/, "Ask the database owner to create a schema for this role"],
+  [/^(53|54|58)/, "Fix the problem on the server and try again"],
   [
     /statement timeout/,
-    "The server ends statements that take this long: let its owner say `alter role … set statement_timeout = 0` for this login",
+    "The statement exceeded the server's timeout: ask an administrator to run `alter role … set statement_timeout = 0` for this role",
   ],
-  [/^(55|57014|25P03)/, "Try again when nobody else holds it"],
+  [/^(55|57014|25P03)/, "Try again when the lock is released"],
 ];
 
 function codeOf(error: unknown): string {

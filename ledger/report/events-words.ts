@@ -4,7 +4,7 @@ import type { DecodeProblem } from "../delivery/decode-events.ts";
 /** Explains why an events file is invalid, and where. */
 export function decodeWords(path: string, problem: DecodeProblem): string {
   if (problem.code === "json") {
-    return `${path}:${problem.line}:${problem.column}: this is not valid JSON: ${problem.message}`;
+    return `${path}:${problem.line}:${problem.column}: invalid JSON: ${problem.message}`;
   }
   return `${path}: ${problem.path}: ${shapeWords(problem)}`;
 }

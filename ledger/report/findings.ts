@@ -23,10 +23,13 @@ export function findingsOf(verification: Verification, names: Names): readonly F
     ]),
     ...historyFindings(verification, names),
     ...list("anchor", "heads", verification.anchor?.lost ?? [], (it) => {
-      const now = it.found === null ? "the chain ends before it" : "another journal stands there";
+      const now =
+        it.found === null
+          ? "the chain now ends before it"
+          : "a different journal is now at that position";
       return [
         it.group,
-        `journal ${it.sequence} of ${names.group(it.group)} was kept as ${it.digest}: ${now}`,
+        `journal ${it.sequence} of ${names.group(it.group)} was anchored as ${it.digest}: ${now}`,
       ];
     }),
   ];
@@ -63,22 +66,30 @@ function driftText(
 ): string {
   const who = `${names.member(member)} in ${names.group(group)}`;
   if (projected === null) {
-    return `${who} has no balance, and the postings give ${amountText(computed ?? 0n, currency)}`;
+    return `${who} has no balance, but the postings sum to ${amountText(computed ?? 0n, currency)}`;
   }
   const table = `the balance of ${who} is ${amountText(projected, currency)}`;
-  if (computed === null) return `${table}, and no posting explains it`;
+  if (computed === null) return `${table}, but there are no postings`;
   const off = amountText(projected - computed, currency);
-  return `${table}, and the postings give ${amountText(computed, currency)}: off by ${off}`;
+  return `${table}, but the postings sum to ${amountText(computed, currency)}: off by ${off}`;
 }
 
 function historyFindings({ deep }: Verification, names: Names): readonly Finding[] {
   return [
-    ...list("unsealedJournals", "journals without their lines", deep.unsealedJournals, (it) => [
-      it.journal,
-      `journal ${it.journal} declares ${it.declared} lines and has ${it.found}`,
-    ]),
-    ...list("strayPostings", "postings without their journal", deep.strayPostings, (it) => {
-      const where = it.journalGroup === null ? "no such journal" : `it is of ${it.journalGroup}`;
+    ...list(
+      "unsealedJournals",
+      "journals with a wrong posting count",
+      deep.unsealedJournals,
+      (it) => [
+        it.journal,
+        `journal ${it.journal} declares ${it.declared} postings but has ${it.found}`,
+      ],
+    ),
+    ...list("strayPostings", "orphaned postings", deep.strayPostings, (it) => {
+      const where =
+        it.journalGroup === null
+          ? "no such journal"
+          : `the journal belongs to group ${it.journalGroup}`;
       return [it.journal, `line ${it.line} of journal ${it.journal}: ${where}`];
     }),
     ...list("faultyReversals", "reversals", deep.faultyReversals, (it) => [
@@ -86,12 +97,12 @@ function historyFindings({ deep }: Verification, names: Names): readonly Finding
       `journal ${it.journal}: ${it.problem.replaceAll("_", " ")}`,
     ]),
     ...list("faultyVersions", "versions", deep.faultyVersions, (it) => {
-      const problem = it.problem === "gap" ? "a gap among versions" : "several live versions:";
+      const problem = it.problem === "gap" ? "a gap in its versions:" : "several live versions:";
       return [it.expense, `${it.expense} has ${problem} ${it.versions.join(", ")}`];
     }),
     ...list("misstampedBalances", "stamps", deep.misstampedBalances, (it) => [
       it.member,
-      `the ${it.currency} balance of ${names.member(it.member)} names journal ${it.projected}, and ${it.computed} moved it last`,
+      `the ${it.currency} balance of ${names.member(it.member)} refers to journal ${it.projected}, but was last changed by ${it.computed}`,
     ]),
     ...list("brokenChains", "digests", deep.brokenChains, (it) => [
       it.journal,
@@ -99,7 +110,7 @@ function historyFindings({ deep }: Verification, names: Names): readonly Finding
     ]),
     ...list("eventlessJournals", "events", deep.eventlessJournals, (it) => [
       it.journal,
-      `journal ${it.journal} names event ${it.event}, which the outbox does not have`,
+      `journal ${it.journal} refers to event ${it.event}, which is not in the outbox`,
     ]),
     ...list("futureEvents", "outbox", deep.futureEvents, (it) => [
       it.event,

@@ -15,7 +15,7 @@ export function intoWords(file: string, problem: IntoProblem): string {
         .map((doubt) => `${file}: ${doubtWords(doubt, problem.group)}`)
         .join("\n");
     case "several_groups":
-      return `several groups have this name: name one by its id, ${problem.ids.join(" or ")}`;
+      return `several groups have this name: pass one of the ids to --group, ${problem.ids.join(" or ")}`;
   }
 }
 
@@ -23,13 +23,13 @@ function doubtWords(doubt: Doubt, group: string): string {
   const name = inMessage(doubt.name);
   switch (doubt.code) {
     case "near":
-      return `${name} may be ${doubt.member}, who is in ${group}: say --as "${doubt.name}=${doubt.member}", or --as "${doubt.name}=${doubt.name}" for somebody new`;
+      return `${name} may be ${doubt.member}, a member of ${group}: pass --as "${doubt.name}=${doubt.member}", or --as "${doubt.name}=${doubt.name}" to add a new member`;
     case "several":
-      return `several members of ${group} are called ${name}: give one of them another name`;
+      return `several members of ${group} are called ${name}: rename one of them`;
     case "same":
-      return `${name} and another column would both be ${doubt.member}: say --as "${doubt.name}=NAME"`;
+      return `${name} and another column both map to ${doubt.member}: pass --as "${doubt.name}=NAME"`;
     case "not_there":
-      return `--as speaks of ${name}, who is not in the file`;
+      return `--as refers to ${name}, who is not in the file`;
   }
 }
 
@@ -39,12 +39,12 @@ export function importedText(
   dropped: boolean,
 ): string {
   const lines = [
-    `${group.name}: ${counted(events.length, "new entry", "new entries")}, ${known} known from before`,
+    `${group.name}: ${counted(events.length, "new entry", "new entries")}, ${known} already imported`,
     ...(isNewGroup ? [`${group.name} is a new group`] : []),
     ...(isNewGroup ? [] : joining.map((name) => `${name} is new in ${group.name}`)),
   ];
   if (gone.length > 0) {
-    const was = dropped ? "taken back" : "still counts; --drop-missing takes it back";
+    const was = dropped ? "reversed" : "still counted; pass --drop-missing to reverse it";
     lines.push(...gone.map((each) => `no longer in the file: ${toldText(each)} (${was})`));
   }
   return `${lines.join("\n")}\n`;

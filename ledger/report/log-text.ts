@@ -1,4 +1,4 @@
-import type { Log, Reason } from "../types.ts";
+import type { BalanceExplanation, Log } from "../types.ts";
 import { amountText } from "./words.ts";
 
 export function logText(logs: readonly Log[]): string {
@@ -7,16 +7,16 @@ export function logText(logs: readonly Log[]): string {
     return [
       groupName,
       ...entries.map(({ number, date, text, undoneBy }) => {
-        const later = undoneBy === null ? "" : ` (not any more: see ${undoneBy})`;
+        const later = undoneBy === null ? "" : ` (superseded by ${undoneBy})`;
         return `  ${String(number).padStart(width)}  ${date}  ${text}${later}`;
       }),
     ];
   });
-  return [...(lines.length === 0 ? ["nothing is written yet"] : lines), ""].join("\n");
+  return [...(lines.length === 0 ? ["no entries yet"] : lines), ""].join("\n");
 }
 
 /** Formats each balance as a column of amounts above their sum. */
-export function whyText(reasons: readonly Reason[]): string {
+export function whyText(reasons: readonly BalanceExplanation[]): string {
   const lines = reasons.flatMap(({ name, groupName, text, currency, parts }) => {
     const amounts = parts.map(({ minor }) => amountText(minor, currency));
     const width = Math.max(text.length, ...amounts.map((amount) => amount.length));
@@ -25,8 +25,8 @@ export function whyText(reasons: readonly Reason[]): string {
       ...parts.map(
         (part, at) => `  ${part.date}  ${(amounts[at] ?? "").padStart(width)}  ${part.text}`,
       ),
-      `  ${"in all".padEnd("2026-10-03".length)}  ${text.padStart(width)}`,
+      `  ${"total".padEnd("2026-10-03".length)}  ${text.padStart(width)}`,
     ];
   });
-  return [...(lines.length === 0 ? ["nothing was paid or used"] : lines), ""].join("\n");
+  return [...(lines.length === 0 ? ["no entries for this member"] : lines), ""].join("\n");
 }

@@ -13,21 +13,21 @@ export function parkedText(events: readonly ParkedEvent[]): string {
   const lines = events.map(({ event, type, subject, reason, since }) => {
     return `${event}  ${type} of ${subject}: ${reason}, since ${since}`;
   });
-  return [...(lines.length === 0 ? ["nothing is parked"] : lines), ""].join("\n");
+  return [...(lines.length === 0 ? ["no parked events"] : lines), ""].join("\n");
 }
 
 /** Explains why an event is parked, and what a person can do. */
 export function parkedAdvice({ event, reason }: ParkedEvent): string {
-  const why = reasons.get(reason) ?? `the ledger did not take it (${reason})`;
-  return `Parked because ${why}. \`evenly parked retry ${event}\` hands it over again, and \`evenly parked drop ${event} --because WHY\` leaves it out for good.\n`;
+  const why = reasons.get(reason) ?? `the ledger rejected it (${reason})`;
+  return `Parked because ${why}. \`evenly parked retry ${event}\` retries it, and \`evenly parked drop ${event} --because WHY\` skips it permanently.\n`;
 }
 
 const reasons: ReadonlyMap<string, string> = new Map([
-  ["predecessor_missing", "what it changes or takes back is not in the ledger"],
-  ["undone_already", "what it takes back was taken back by something else"],
-  ["waits_behind", "an earlier event about the same thing is not in the ledger"],
-  ["conflict", "the ledger has this fact already, and says something else"],
-  ["unreadable", "this evenly cannot read it: a newer one may have written it"],
+  ["predecessor_missing", "the entry that it amends or reverses is not in the ledger"],
+  ["undone_already", "the entry that it reverses was already reversed by another event"],
+  ["waits_behind", "an earlier event for the same entry is not in the ledger"],
+  ["conflict", "the ledger already has this idempotency key with different content"],
+  ["unreadable", "this version of evenly cannot read it: a newer version may have written it"],
 ]);
 
 export function retriedText(retried: readonly Retried[]): string {
@@ -44,9 +44,9 @@ export function statusText(status: Status): string {
   const { undelivered, oldestMs, waiting, parked, epoch, oldestRunning, next } = status;
   const age = oldestMs === null ? "" : `, the oldest for ${oldestMs} ms`;
   return [
-    `${undelivered} ${undelivered === 1 ? "event is" : "events are"} not handed over${age}`,
-    `${waiting} ${waiting === 1 ? "is" : "are"} tried again, ${parked} ${parked === 1 ? "is" : "are"} parked`,
-    `epoch ${epoch}: all below transaction ${oldestRunning} is handed over, the next is ${next}`,
+    `${undelivered} ${undelivered === 1 ? "event is" : "events are"} undelivered${age}`,
+    `${waiting} ${waiting === 1 ? "is" : "are"} awaiting retry, ${parked} ${parked === 1 ? "is" : "are"} parked`,
+    `epoch ${epoch}: events below transaction ${oldestRunning} can be delivered; the next transaction id is ${next}`,
     ...status.holders.map(holderText),
     "",
   ].join("\n");
@@ -57,19 +57,19 @@ function holderText(holder: Status["holders"][number]): string {
   const who = pid === null ? `prepared transaction ${prepared}` : `process ${pid}`;
   const where = `in ${database}${application ? ` (${application})` : ""}`;
   const since =
-    sinceMs === null ? "for how long, a member of pg_read_all_stats sees" : `for ${sinceMs} ms`;
-  return `held by ${who} ${where}: ${state ?? "running"}, ${since}`;
+    sinceMs === null ? "duration unknown (requires pg_read_all_stats)" : `for ${sinceMs} ms`;
+  return `blocked by ${who} ${where}: ${state ?? "running"}, ${since}`;
 }
 
 /** Explains why a restored ledger hands nothing over, and what can be done. */
 export function foreignWords({ code, outbox, cluster }: ForeignIds): string {
   return [
     code === "another_cluster"
-      ? `the transaction ids of the outbox are of the cluster ${outbox} and this is ${cluster}: the database was restored`
-      : `the outbox has the transaction id ${outbox} and this cluster is at ${cluster}: the database was restored`,
-    "from a dump, or this is not the cluster that it was written in. Nothing is handed over. Either",
-    "  open the cluster that the ledger was written in,",
+      ? `the outbox has transaction ids from cluster ${outbox} but this is cluster ${cluster}: the database was restored`
+      : `the outbox has the transaction id ${outbox} but this cluster is only at ${cluster}: the database was restored`,
+    "from a dump, or this is not its original cluster. No events are delivered. To fix this, either",
+    "  connect to the original cluster,",
     "  or restore a physical backup, which keeps the ids (or raise them with pg_resetwal),",
-    "  or say `evenly relay rebase`: what is in the outbox counts as past, and the ids start anew.",
+    "  or run `evenly relay rebase`, which orders the existing events first and starts a new epoch of ids.",
   ].join("\n");
 }

@@ -7,7 +7,7 @@ export function paidText({ asOf, groups }: Paid): string {
     name ?? group,
     ...paid.map((transfer) => `  ${transferText(transfer, "paid")}`),
   ]);
-  return [...heading, ...(lines.length === 0 ? ["nobody paid anybody"] : lines), ""].join("\n");
+  return [...heading, ...(lines.length === 0 ? ["no payments"] : lines), ""].join("\n");
 }
 
 /** Describes the payments, and why there are no fewer. */
@@ -25,12 +25,12 @@ function planLines({
   parts,
 }: SettleUp["groups"][number]["plans"][number]): readonly string[] {
   const people = parts.reduce((sum, { members }) => sum + members.length, 0);
-  if (people === 0) return [`  ${currency}: all even`];
+  if (people === 0) return [`  ${currency}: settled`];
   const payments = people - parts.length;
   const why =
     method === "exact"
-      ? `${counted(people, "person", "people")} in ${counted(parts.length, "part that cancels out", "parts that cancel out")}, so no fewer than ${counted(payments, "payment", "payments")}`
-      : `${counted(people, "person", "people")}, ${counted(payments, "payment", "payments")}: too many people to prove that fewer would not do`;
+      ? `${counted(people, "person", "people")} in ${counted(parts.length, "zero-sum subgroup", "zero-sum subgroups")}, so the minimum is ${counted(payments, "payment", "payments")}`
+      : `${counted(people, "person", "people")}, ${counted(payments, "payment", "payments")}: too many people to prove that this is the minimum`;
   return [
     `  ${currency}: ${why}`,
     ...parts.flatMap((part) => part.payments.map((each) => `    ${transferText(each, "pays")}`)),

@@ -63,7 +63,7 @@ export function rebuildText({ groups, rows, changed }: Rebuild, names: Names): s
     const text = (amount: bigint | null) =>
       amount === null ? `no ${currency} balance` : amountText(amount, currency);
     return before === after
-      ? `  ${who}: ${text(after)}, stamped anew`
+      ? `  ${who}: ${text(after)}, last journal corrected`
       : `  ${who}: ${text(before)} became ${text(after)}`;
   });
   return [
@@ -85,7 +85,7 @@ export function balancesText({ asOf, recordedUntil, groups }: Balances): string 
   ]);
   const heading = [
     ...(asOf === null ? [] : [`at the end of ${asOf}`]),
-    ...(recordedUntil === null ? [] : [`as the ledger knew it at ${recordedUntil}`]),
+    ...(recordedUntil === null ? [] : [`as recorded at ${recordedUntil}`]),
   ];
   return [...heading, ...(lines.length === 0 ? ["no balances"] : lines), ""].join("\n");
 }

@@ -14,8 +14,8 @@ export function inWords(problem: RecordProblem | ParkReason): string {
       return `${problem.member} is not a member of the group`;
     case "version_conflict":
       return problem.current === null
-        ? `${problem.subject} is not recorded, and this builds on its version ${problem.offered}`
-        : `${problem.subject} is at version ${problem.current}, and this builds on ${problem.offered}`;
+        ? `${problem.subject} is not recorded, but this event is based on its version ${problem.offered}`
+        : `${problem.subject} is at version ${problem.current}, but this event is based on version ${problem.offered}`;
     case "deleted_already":
       return `${problem.subject} is deleted`;
     case "not_there":
@@ -23,17 +23,17 @@ export function inWords(problem: RecordProblem | ParkReason): string {
     case "other_group":
       return `${problem.subject} belongs to group ${problem.group}`;
     case "told_differently":
-      return `event ${problem.event} told this before with ${problem.field} = ${problem.stored}, and now it is ${problem.offered}`;
+      return `event ${problem.event} was already recorded with ${problem.field} = ${problem.stored}, but now it is ${problem.offered}`;
     case "conflict":
-      return `journal ${problem.journal} has the key ${problem.key} with ${problem.field} = ${problem.stored}, and now it is ${problem.offered}`;
+      return `journal ${problem.journal} has the key ${problem.key} with ${problem.field} = ${problem.stored}, but now it is ${problem.offered}`;
     case "overflow":
-      return `the balance of ${problem.member} would be ${problem.amount} minor ${problem.currency}, more than an int64 holds`;
+      return `the balance of ${problem.member} would be ${problem.amount} minor ${problem.currency}, which overflows int64`;
     case "predecessor_missing":
-      return `the journal ${problem.key} that this takes back is not in the ledger`;
+      return `the journal ${problem.key} that this event reverses is not in the ledger`;
     case "undone_already":
-      return `the journal ${problem.key} was taken back by something else`;
+      return `the journal ${problem.key} was already reversed by another event`;
     case "waits_behind":
-      return `event ${problem.event} about the same thing ${problem.parked ? "is parked" : "waits"}`;
+      return `event ${problem.event} for the same entry ${problem.parked ? "is parked" : "is waiting"}`;
     default:
       return postingWords(problem);
   }
@@ -42,11 +42,11 @@ export function inWords(problem: RecordProblem | ParkReason): string {
 function postingWords(problem: PostingProblem): string {
   switch (problem.code) {
     case "unbalanced":
-      return `the lines in ${problem.currency} add up to ${amountText(problem.sum, problem.currency)} instead of 0`;
+      return `the postings in ${problem.currency} add up to ${amountText(problem.sum, problem.currency)} instead of 0`;
     case "no_lines":
-      return "a journal needs lines";
+      return "a journal needs postings";
     case "same_member":
-      return `${problem.member} stands on both sides`;
+      return `${problem.member} is on both sides`;
     case "not_positive":
       return `the amount is ${problem.amount} minor units and must be more than 0`;
     default:
@@ -60,31 +60,31 @@ export function moneyWords(problem: MoneyProblem): string {
     case "unknown_currency":
       return `${problem.currency} is not an ISO 4217 currency`;
     case "former_currency":
-      return `${problem.currency} ended in ${problem.ended}, before the day of this entry: correct the date or the currency`;
+      return `${problem.currency} was withdrawn in ${problem.ended}, before the date of this entry: correct the date or the currency`;
     case "malformed_amount":
-      return `"${problem.text}" is not an amount: write digits and a point, such as 12.34`;
+      return `"${problem.text}" is not an amount: use digits and a decimal point, such as 12.34`;
     case "too_many_decimals":
-      return `${problem.currency} has ${problem.exponent} decimals, and "${problem.text}" has more`;
+      return `${problem.currency} has ${problem.exponent} decimal places, but "${problem.text}" has more`;
     case "out_of_range":
-      return `${problem.value} minor ${problem.currency} is more than an int64 holds`;
+      return `${problem.value} minor ${problem.currency} overflows int64`;
     case "malformed_rate":
-      return `"${problem.rate}" is not a rate: write a positive decimal, such as 0.58`;
+      return `"${problem.rate}" is not a rate: use a positive decimal, such as 0.58`;
     case "same_currency":
-      return `${problem.currency} stands on both sides of the exchange`;
+      return `${problem.currency} is on both sides of the exchange`;
     case "worth_nothing":
-      return `${amountText(problem.minor, problem.currency)} at ${problem.rate} is worth less than the smallest amount of ${problem.into}: correct the rate, or let the debt go`;
+      return `${amountText(problem.minor, problem.currency)} at ${problem.rate} is worth less than one minor unit of ${problem.into}: correct the rate, or forgive the debt`;
     case "nothing_to_share":
       return "the total is 0: there is nothing to share";
     case "nobody_to_share":
-      return "nobody is named to share the total";
+      return "the split has no members";
     case "member_twice":
       return `${problem.member} is named twice`;
     case "negative_weight":
-      return `${problem.member} has ${problem.weight} shares`;
+      return `${problem.member} has an invalid number of shares: ${problem.weight}`;
     case "no_weight":
       return "nobody has a share";
     case "malformed_percent":
-      return `${problem.member} has "${problem.percent}" per cent`;
+      return `${problem.member} has an invalid percentage: "${problem.percent}"`;
     case "percent_sum":
       return `the percentages add up to ${problem.sum}, off by ${problem.difference}`;
     case "exact_sum":
@@ -92,7 +92,7 @@ export function moneyWords(problem: MoneyProblem): string {
     case "payer_sum":
       return `the payers paid ${problem.sum} of ${problem.total} minor units, off by ${problem.difference}`;
     case "wrong_sign":
-      return `${problem.member} would get ${problem.amount} of ${problem.total} minor units: a part goes the same way as the total`;
+      return `${problem.member} would get ${problem.amount} of ${problem.total} minor units: each part must have the same sign as the total`;
   }
 }
 

@@ -59,7 +59,8 @@ async function tried(database: Database, script: Script, step: Step): Promise<Ca
 
 function eventOf({ events }: Script, id: string): Event {
   const event = events.find((each) => each.id === id);
-  if (event === undefined) throw new Error(`the script names event ${id} and does not have it`);
+  if (event === undefined)
+    throw new Error(`the script refers to event ${id} but does not define it`);
   return event;
 }
 

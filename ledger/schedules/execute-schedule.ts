@@ -111,7 +111,7 @@ async function take(stage: Stage, scheduled: Scheduled): Promise<string | undefi
   for (const id of scheduled.waiting) {
     const actor = actorCalled(actors, id);
     actor.trying ??= begin(stage, actor);
-    if (await hasEnded(observer, actor, 1)) return `${id} should wait, and went on`;
+    if (await hasEnded(observer, actor, 1)) return `${id} should have blocked, but continued`;
   }
   const actor = actorCalled(actors, scheduled.operation);
   actor.trying ??= begin(stage, actor);
@@ -120,7 +120,7 @@ async function take(stage: Stage, scheduled: Scheduled): Promise<string | undefi
     actor.trying.end,
     new Promise((resolve) => setTimeout(resolve, firstLookMs)),
   ]);
-  if (!(await hasEnded(observer, actor, looksMax))) return "should go on, and waits";
+  if (!(await hasEnded(observer, actor, looksMax))) return "should have continued, but blocked";
   const { fault } = actor.trying;
   actor.trying = undefined;
   return fault === undefined ? undefined : `failed: ${fault}`;

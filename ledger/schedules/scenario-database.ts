@@ -36,7 +36,7 @@ export function otherState(
     const model = expected.find((held) => held.cell === cell);
     if (model === undefined) throw new Error(`the schedule has no cell ${cell}`);
     const [there, here] = [JSON.stringify(value), JSON.stringify(model.value)];
-    if (there !== here) return `${cell} should be ${here}, and is ${there}`;
+    if (there !== here) return `${cell} should be ${here}, but is ${there}`;
   }
   return undefined;
 }

@@ -98,7 +98,7 @@ export function onPool(pool: pg.Pool, { isDirect: direct, roleFor }: PoolDetails
         const { command } = await client.query("commit");
         // COMMIT of a transaction in which a statement failed rolls back and raises nothing.
         if (command !== "COMMIT")
-          throw new Error("a statement had failed: the transaction is gone");
+          throw new Error("the transaction was rolled back because a statement failed");
         session.committed();
         return result;
       }),

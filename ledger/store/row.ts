@@ -42,7 +42,7 @@ export function truthOf(row: Row, column: string): boolean {
 /** Returns the row of a statement that always has one, such as an aggregate. */
 export function onlyRow(rows: readonly Row[]): Row {
   const [row] = rows;
-  if (row === undefined || rows.length > 1) throw new Error(`${rows.length} rows where one is due`);
+  if (row === undefined || rows.length > 1) throw new Error(`expected one row, got ${rows.length}`);
   return row;
 }
 
@@ -56,5 +56,5 @@ export function rowText(row: Row): Record<string, string | null> {
 function unexpected(row: Row, column: string, wanted: string): TypeError {
   const value = row[column];
   const found = value === undefined ? `only ${Object.keys(row).join(", ")}` : typeof value;
-  return new TypeError(`column ${column} must be ${wanted}, but there is ${found}`);
+  return new TypeError(`column ${column} must be ${wanted}, but found ${found}`);
 }

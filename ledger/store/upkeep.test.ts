@@ -106,6 +106,6 @@ test("a limit of the server on statements is told as one", async ({ skip }) => {
       return session.query("select pg_sleep(600)");
     })
     .catch((thrown: unknown) => thrown);
-  expect(serverWords(error)).toContain("statement timeout. The server ends statements that take");
+  expect(serverWords(error)).toContain("statement timeout. The statement exceeded");
   await login.close();
 });

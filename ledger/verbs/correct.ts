@@ -4,42 +4,42 @@ import { exchangeKey, expenseKey, settlementKey, writeOffKey } from "../journal/
 import { done } from "../outcome.ts";
 import type { Database, Session } from "../store/database.ts";
 import { onlyRow, textOf } from "../store/row.ts";
-import type { Choice, Result, Writing, Written } from "../types.ts";
+import type { EntrySelector, Result, WriteOptions, WriteResult } from "../types.ts";
 import { findPast } from "./past.ts";
+import type { WriteContext } from "./record-entry.ts";
+import { recordEntry } from "./record-entry.ts";
 import { idsFrom } from "./seeded-ids.ts";
-import type { Telling } from "./tell.ts";
-import { tell } from "./tell.ts";
 
 /** Undoes an entry, by default the last: reverses an addition, reverts an edit or restores a deletion. */
 export function undoEntry(
   database: Database,
-  { group, entry }: Choice,
-  writing: Writing,
-): Promise<Result<Written>> {
-  return tell(database, group, writing, async (telling) => {
-    const past = await findPast(telling, entry);
+  { group, entry }: EntrySelector,
+  writing: WriteOptions,
+): Promise<Result<WriteResult>> {
+  return recordEntry(database, group, writing, async (context) => {
+    const past = await findPast(context, entry);
     if (!past.ok) return past;
     const { event } = past.value;
     if (event.type !== "expense.amended") {
-      return done([(await takenBack(event, telling)) ?? (await again(event, telling))]);
+      return done([(await takenBack(event, context)) ?? (await again(event, context))]);
     }
-    const before = await eventBehind(telling, expenseKey(event.expense, event.version - 1));
-    if (!isExpense(before)) throw new Error(`${event.id} amends what ${before.type} told`);
-    return done([await amended(event, before, telling)]);
+    const before = await eventBehind(context, expenseKey(event.expense, event.version - 1));
+    if (!isExpense(before)) throw new Error(`${event.id} amends an event of type ${before.type}`);
+    return done([await amended(event, before, context)]);
   });
 }
 
 /** Takes an entry back, whatever it has been changed to. */
 export function deleteEntry(
   database: Database,
-  { group, entry }: Choice & { readonly entry: string },
-  writing: Writing,
-): Promise<Result<Written>> {
-  return tell(database, group, writing, async (telling) => {
-    const past = await findPast(telling, entry);
+  { group, entry }: EntrySelector & { readonly entry: string },
+  writing: WriteOptions,
+): Promise<Result<WriteResult>> {
+  return recordEntry(database, group, writing, async (context) => {
+    const past = await findPast(context, entry);
     if (!past.ok) return past;
     const { event } = past.value;
-    return done([(await takenBack(event, telling)) ?? (await again(event, telling))]);
+    return done([(await takenBack(event, context)) ?? (await again(event, context))]);
   });
 }
 
@@ -57,7 +57,7 @@ export type Content = Pick<Expense, "date" | "title" | "total" | "paidBy" | "spl
 export async function amended(
   { expense, version }: Expense,
   { date, title, total, paidBy, split }: Content,
-  { fact }: Telling,
+  { fact }: WriteContext,
 ): Promise<Event> {
   const content = { date, title, total, paidBy, split };
   const told = await fact("amendment");
@@ -65,7 +65,7 @@ export async function amended(
 }
 
 /** Returns the event that reverses `event`, or undefined if that is itself a reversal. */
-export async function takenBack(event: Event, { fact }: Telling): Promise<Event | undefined> {
+export async function takenBack(event: Event, { fact }: WriteContext): Promise<Event | undefined> {
   const told = await fact("correction");
   switch (event.type) {
     case "expense.created":
@@ -86,13 +86,13 @@ export async function takenBack(event: Event, { fact }: Telling): Promise<Event 
  * Returns an event that restores what `event` reversed. The entry's id derives from that event's, so it is
  * restored only once.
  */
-async function again(event: Event, telling: Telling): Promise<Event> {
-  const before = await eventBehind(telling, keyTakenBack(event));
-  return renewed(before, telling, await idsFrom(event.id)("again"));
+async function again(event: Event, context: WriteContext): Promise<Event> {
+  const before = await eventBehind(context, keyTakenBack(event));
+  return renewed(before, context, await idsFrom(event.id)("again"));
 }
 
 /** Copies an event under new ids. */
-export async function renewed(event: Event, { fact }: Telling, id: string): Promise<Event> {
+export async function renewed(event: Event, { fact }: WriteContext, id: string): Promise<Event> {
   const told = await fact("again");
   switch (event.type) {
     case "expense.created":
@@ -105,7 +105,7 @@ export async function renewed(event: Event, { fact }: Telling, id: string): Prom
     case "exchange.recorded":
       return { ...event, ...told, exchange: id };
     default:
-      throw new Error(`${event.type} tells nothing that could count again`);
+      throw new Error(`${event.type} cannot be restored`);
   }
 }
 
@@ -120,7 +120,7 @@ function keyTakenBack(event: Event): string {
     case "exchange.reversed":
       return exchangeKey(event.exchange);
     default:
-      throw new Error(`${event.type} takes nothing back`);
+      throw new Error(`${event.type} is not a reversal`);
   }
 }
 
@@ -135,6 +135,6 @@ async function eventBehind(
     [key],
   );
   const event = readEvent(textOf(onlyRow(rows), "payload"));
-  if (event === undefined) throw new Error(`${key} was told by no event that can be read`);
+  if (event === undefined) throw new Error(`${key} has no readable event`);
   return event;
 }

@@ -2,49 +2,49 @@ import type { Event } from "@receipts/formats/ledger/events.ts";
 import { failed } from "../api/result.ts";
 import { done } from "../outcome.ts";
 import type { Database } from "../store/database.ts";
-import type { Editing, Result, Writing, Written } from "../types.ts";
+import type { EditInput, Result, WriteOptions, WriteResult } from "../types.ts";
 import { readDay, readTitle } from "./add.ts";
 import { amended, type Content, type Expense, isExpense, renewed, takenBack } from "./correct.ts";
 import { findPast } from "./past.ts";
 import { readPayers, readSplit } from "./portions.ts";
 import { type Amount, readAmount } from "./read-amount.ts";
-import type { Telling } from "./tell.ts";
-import { tell } from "./tell.ts";
+import type { WriteContext } from "./record-entry.ts";
+import { recordEntry } from "./record-entry.ts";
 
 /** Changes what an entry says. What is not given stays. */
 export function editEntry(
   database: Database,
-  { group, entry, ...changes }: Editing,
-  writing: Writing,
-): Promise<Result<Written>> {
-  return tell(database, group, writing, async (telling) => {
-    const past = await findPast(telling, entry);
+  { group, entry, ...changes }: EditInput,
+  writing: WriteOptions,
+): Promise<Result<WriteResult>> {
+  return recordEntry(database, group, writing, async (context) => {
+    const past = await findPast(context, entry);
     if (!past.ok) return past;
     if (Object.values(changes).every((change) => change === undefined)) {
       return failed(
         "no_change",
-        "say what is different: its title, amount, date, who paid or for whom",
+        "nothing to change: specify a new title, amount, date, payer or split",
       );
     }
     const { event } = past.value;
-    if (!isExpense(event)) return movedAnew(event, changes, telling);
-    const content = contentOf(event, changes, telling);
-    return content.ok ? done([await amended(event, content.value, telling)]) : content;
+    if (!isExpense(event)) return movedAnew(event, changes, context);
+    const content = contentOf(event, changes, context);
+    return content.ok ? done([await amended(event, content.value, context)]) : content;
   });
 }
 
-type Changes = Omit<Editing, "group" | "entry">;
+type Changes = Omit<EditInput, "group" | "entry">;
 
-function contentOf(event: Expense, changes: Changes, telling: Telling): Result<Content> {
+function contentOf(event: Expense, changes: Changes, context: WriteContext): Result<Content> {
   const total = totalOf(event.total, changes);
   if (!total.ok) return total;
-  const paidBy = payersOf(event, total.value, { changes, telling });
+  const paidBy = payersOf(event, total.value, { changes, context });
   if (!paidBy.ok) return paidBy;
-  const split = splitOf(event, total.value, { changes, telling });
+  const split = splitOf(event, total.value, { changes, context });
   if (!split.ok) return split;
   const title = changes.title === undefined ? done(event.title) : readTitle(changes.title);
   if (!title.ok) return title;
-  const date = readDay(changes.date ?? event.date, telling);
+  const date = readDay(changes.date ?? event.date, context);
   if (!date.ok) return date;
   return done({
     date: date.value,
@@ -61,33 +61,39 @@ function totalOf(before: Amount, { amount }: Changes): Result<Amount> {
   return readAmount(/[a-z]/i.test(amount) ? amount : `${amount} ${before.currency}`);
 }
 
-type Given = { readonly changes: Changes; readonly telling: Telling };
+type Given = { readonly changes: Changes; readonly context: WriteContext };
 
 function payersOf(
   { paidBy, total: before }: Expense,
   total: Amount,
-  { changes: { paid }, telling }: Given,
+  { changes: { paid }, context }: Given,
 ): Result<Expense["paidBy"]> {
-  if (paid !== undefined) return readPayers(paid, total, telling.find);
+  if (paid !== undefined) return readPayers(paid, total, context.find);
   if (isSame(before, total)) return done(paidBy);
   const [payer, ...others] = paidBy;
   if (payer !== undefined && others.length === 0) {
     return done([{ member: payer.member, minor: total.minor }]);
   }
-  return failed("payer_sum", "several people paid it: say who paid how much of the new amount");
+  return failed(
+    "payer_sum",
+    "the expense has several payers: specify how much each paid of the new amount",
+  );
 }
 
 /** Returns the edited split. Equal parts, shares and percentages carry over to a new total; fixed amounts do not. */
 function splitOf(
   { split, total: before }: Expense,
   total: Amount,
-  { changes: { for: shared }, telling }: Given,
+  { changes: { for: shared }, context }: Given,
 ): Result<Expense["split"]> {
-  if (shared !== undefined) return readSplit(shared, total, telling.find);
+  if (shared !== undefined) return readSplit(shared, total, context.find);
   const isFixed =
     split.mode === "exact" || (split.mode === "adjustments" && before.currency !== total.currency);
   if (!isFixed || isSame(before, total)) return done(split);
-  return failed("exact_sum", "it was shared by amounts: say for whom the new amount is, and how");
+  return failed(
+    "exact_sum",
+    "the expense was split by exact amounts: specify how to split the new amount",
+  );
 }
 
 function isSame(one: Amount, other: Amount): boolean {
@@ -98,19 +104,19 @@ function isSame(one: Amount, other: Amount): boolean {
 async function movedAnew(
   event: Event,
   { title, paid, for: shared, ...changes }: Changes,
-  telling: Telling,
+  context: WriteContext,
 ): Promise<Result<readonly Event[]>> {
-  const back = await takenBack(event, telling);
+  const back = await takenBack(event, context);
   if (back === undefined || !("amount" in event)) {
-    return failed("taken_back", "this entry takes another one back: undo it, and edit that one");
+    return failed("taken_back", "this entry is a reversal: undo it, then edit the restored entry");
   }
   if (title !== undefined || paid !== undefined || shared !== undefined) {
-    return failed("no_expense", "of a payment only the amount and the date can be different");
+    return failed("no_expense", "only the amount and date of a payment can be edited");
   }
   const amount = totalOf(event.amount, changes);
   if (!amount.ok) return amount;
-  const date = readDay(changes.date ?? event.date, telling);
+  const date = readDay(changes.date ?? event.date, context);
   if (!date.ok) return date;
   const anew = { ...event, amount: amount.value, date: date.value };
-  return done([back, await renewed(anew, telling, await telling.newId("anew"))]);
+  return done([back, await renewed(anew, context, await context.newId("anew"))]);
 }

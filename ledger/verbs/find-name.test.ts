@@ -13,11 +13,11 @@ test.each([
   ["maria", "Ana María"],
   ["ana maria", "Ana María"],
   ["id-5", "Mia"],
-  ["An", '"An" may be Ana María or Ann or Anna'],
-  ["Mia", '"Mia" may be Mia (id-4) or Mia (id-5)'],
+  ["An", '"An" is ambiguous: it could be Ana María or Ann or Anna'],
+  ["Mia", '"Mia" is ambiguous: it could be Mia (id-4) or Mia (id-5)'],
   ["Jonsa", 'there is no "Jonsa" in Trip; did you mean Jonas?'],
-  ["Zoë", 'there is no "Zoë" in Trip: there is Ana María, Ann, Anna, Jonas, Mia and Mia'],
-  ["", 'there is no "" in Trip: there is Ana María, Ann, Anna, Jonas, Mia and Mia'],
+  ["Zoë", 'there is no "Zoë" in Trip: choose from Ana María, Ann, Anna, Jonas, Mia and Mia'],
+  ["", 'there is no "" in Trip: choose from Ana María, Ann, Anna, Jonas, Mia and Mia'],
 ])("%j is %s", (typed, found) => {
   const result = findName(typed, { among, within: "Trip" });
   expect(result.ok ? result.value.name : result.problem.message).toBe(found);

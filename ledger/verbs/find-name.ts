@@ -41,7 +41,11 @@ export function findName<One extends Named>(
     const [one, ...others] = among.filter(fit);
     if (one === undefined) continue;
     if (others.length === 0) return done(one);
-    return failed("ambiguous", `${inMessage(text)} may be ${choices([one, ...others])}`, text);
+    return failed(
+      "ambiguous",
+      `${inMessage(text)} is ambiguous: it could be ${choices([one, ...others])}`,
+      text,
+    );
   }
   return near(text, { among, within, guessing });
 }
@@ -54,7 +58,7 @@ function near<One extends Named>(text: string, search: Search<One>): Result<One>
   const [one, ...others] = among.filter((each) => folded(each.name) === name);
   const missing = `there is no ${inMessage(text)} in ${within}`;
   if (one === undefined) {
-    const has = among.length === 0 ? "nobody is there yet" : `there is ${listed(among)}`;
+    const has = among.length === 0 ? "it is empty" : `choose from ${listed(among)}`;
     return failed("unknown_name", `${missing}: ${has}`, text);
   }
   if (guessing !== undefined && others.length === 0) {

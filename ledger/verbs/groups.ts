@@ -39,15 +39,15 @@ export async function findGroup(
 function onlyOne(among: readonly Named[]): Result<Named> {
   const [one, ...others] = among;
   if (one === undefined) {
-    return failed(
-      "no_group",
-      "there is no group yet: `evenly group add Trip Asha Jonas` makes one",
-    );
+    return failed("no_group", "no groups yet: `evenly group add Trip Asha Jonas` creates one");
   }
   if (others.length === 0) return done(one);
   const names =
-    among.length > 12 ? `one of ${among.length}` : joined(among.map(({ name }) => name));
-  return failed("which_group", `which group? There are ${names}: name one`);
+    among.length > 12 ? `${among.length} groups` : joined(among.map(({ name }) => name));
+  return failed(
+    "which_group",
+    `no group specified, and the ledger has ${names}: select one with --group`,
+  );
 }
 
 async function namedExactly(session: Session, typed: string): Promise<readonly Named[]> {

@@ -70,7 +70,7 @@ function readRates(into: string, rates: readonly string[]): Result<ReadonlyMap<s
     const code = currency.toUpperCase();
     const isRate = /^(?=.*[1-9])\d{1,30}(\.\d{1,30})?$/.test(rate);
     if (!isRate || exponentOf(code) === undefined) {
-      const expected = `write what one unit is worth in ${into}, such as JPY=0.0061`;
+      const expected = `give the value of one unit in ${into}, such as JPY=0.0061`;
       return failed("malformed_rate", `"${text}" is not a rate: ${expected}`, text);
     }
     read.set(code, rate);
@@ -81,6 +81,6 @@ function readRates(into: string, rates: readonly string[]): Result<ReadonlyMap<s
 function noRate(currency: string, into: string): Result<never> {
   return failed(
     "no_rate",
-    `what is 1 ${currency} in ${into}? Give its rate, such as ${currency}=0.58`,
+    `no exchange rate from ${currency} to ${into}: pass one, such as ${currency}=0.58`,
   );
 }

@@ -7,7 +7,7 @@ import type { Row } from "../store/database.ts";
 import { textOf, textOrNull, wholeOf, wholeOrNull } from "../store/row.ts";
 import type { Result } from "../types.ts";
 import { findName, type Named } from "./find-name.ts";
-import type { Telling } from "./tell.ts";
+import type { WriteContext } from "./record-entry.ts";
 
 /** A log entry and its event. */
 export type Past = { readonly number: bigint; readonly event: Event };
@@ -43,15 +43,18 @@ const titlesQuery = `
   order by j.sequence desc`;
 
 /** Finds an entry that stands by its number or title, or the last one where nothing is typed. */
-export async function findPast(telling: Telling, typed: string | undefined): Promise<Result<Past>> {
-  const { session, group } = telling;
+export async function findPast(
+  context: WriteContext,
+  typed: string | undefined,
+): Promise<Result<Past>> {
+  const { session, group } = context;
   if (typed === undefined) {
     const [last] = await session.query(lastQuery, [group.id]);
     return last === undefined
-      ? failed("no_entry", `nothing is written in ${group.name} yet`)
+      ? failed("no_entry", `${group.name} has no entries yet`)
       : pastOf(last);
   }
-  const number = /^\s*#?(\d{1,18})\s*$/.exec(typed)?.[1] ?? (await numberOf(telling, typed));
+  const number = /^\s*#?(\d{1,18})\s*$/.exec(typed)?.[1] ?? (await numberOf(context, typed));
   if (typeof number !== "string") return number;
   const [row] = await session.query(numberQuery, [group.id, number]);
   if (row === undefined) {
@@ -61,7 +64,7 @@ export async function findPast(telling: Telling, typed: string | undefined): Pro
 }
 
 async function numberOf(
-  { session, group }: Telling,
+  { session, group }: WriteContext,
   typed: string,
 ): Promise<string | Result<never>> {
   const rows = await session.query(titlesQuery, [group.id]);
@@ -72,7 +75,7 @@ async function numberOf(
   const found = findName(typed, { among, within: group.name });
   if (found.ok) return found.value.id;
   if (found.problem.code !== "ambiguous") return found;
-  const advice = "name one by its number, which `evenly log` has";
+  const advice = "use the entry number from `evenly log`";
   return failed("ambiguous", `several entries are called ${inMessage(typed)}: ${advice}`, typed);
 }
 
@@ -82,10 +85,10 @@ function pastOf(row: Row): Result<Past> {
   if (undoneBy !== null) {
     return failed(
       "undone_already",
-      `entry ${number} was changed or taken back later, by ${undoneBy}`,
+      `entry ${number} was already edited or reversed by entry ${undoneBy}`,
     );
   }
   const event = readEvent(textOf(row, "payload"));
   if (event !== undefined) return done({ number, event });
-  return failed("unreadable", `entry ${number} was written by a newer evenly: use that one`);
+  return failed("unreadable", `entry ${number} was written by a newer version: upgrade evenly`);
 }

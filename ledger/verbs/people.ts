@@ -8,7 +8,14 @@ import { amountText } from "../report/words.ts";
 import type { Database, Session } from "../store/database.ts";
 import { textOf, wholeOf } from "../store/row.ts";
 import { within } from "../store/within.ts";
-import type { Leaving, People, Renaming, Result, Writing, Written } from "../types.ts";
+import type {
+  AddPeopleInput,
+  LeaveInput,
+  RenameInput,
+  Result,
+  WriteOptions,
+  WriteResult,
+} from "../types.ts";
 import { readDay } from "./add.ts";
 import { findName, joined, type Named } from "./find-name.ts";
 import { findGroup, type KnownGroup, sameGroup } from "./groups.ts";
@@ -16,14 +23,14 @@ import { writeMembership } from "./membership.ts";
 import { previewing } from "./preview.ts";
 import { idsFrom } from "./seeded-ids.ts";
 
-type Telling = Omit<Written, "guesses">;
+type Telling = Omit<WriteResult, "guesses">;
 
 /** Creates a group, or adds people to the group of that name. Existing members stay. */
 export function addPeople(
   database: Database,
-  { group, members }: People,
-  writing: Writing,
-): Promise<Result<Written>> {
+  { group, members }: AddPeopleInput,
+  writing: WriteOptions,
+): Promise<Result<WriteResult>> {
   return previewing(database, "append", writing, async (session) => {
     const name = readName(group);
     if (!name.ok) return name;
@@ -39,7 +46,7 @@ export function addPeople(
         .map(async (each) => ({ id: await newId(`member ${each}`), name: each })),
     );
     if (there.members.length + added.length === 0) {
-      return failed("nobody", "nobody is named: a group is of people");
+      return failed("nobody", "no members specified: a group needs at least one");
     }
     const isNew = known.value === undefined;
     if (added.length > 0)
@@ -70,12 +77,12 @@ function joiningWords(
   const [added, back, all] = [news.added, news.back, members].map((people) =>
     joined(people.map((each) => each.name)),
   );
-  if (news.isNew) return `A new group, ${name}: ${added}.`;
+  if (news.isNew) return `Created group ${name}: ${added}.`;
   const lines = [
-    ...(news.added.length > 0 ? [`New in ${name}: ${added}.`] : []),
-    ...(news.back.length > 0 ? [`Back in ${name}: ${back}.`] : []),
+    ...(news.added.length > 0 ? [`Added to ${name}: ${added}.`] : []),
+    ...(news.back.length > 0 ? [`Rejoined ${name}: ${back}.`] : []),
   ];
-  return lines.length > 0 ? lines.join("\n") : `${name} has them already: ${all}.`;
+  return lines.length > 0 ? lines.join("\n") : `${name} already has these members: ${all}.`;
 }
 
 function told(group: string, text: string): Telling {
@@ -89,7 +96,10 @@ function readMembers(typed: readonly string[]): Result<readonly string[]> {
     const name = readName(each);
     if (!name.ok) return name;
     if (names.includes(name.value)) {
-      return failed("named_twice", `${name.value} is named twice: give one of them another name`);
+      return failed(
+        "named_twice",
+        `${name.value} is named twice: use a different name for each member`,
+      );
     }
     names.push(name.value);
   }
@@ -99,9 +109,9 @@ function readMembers(typed: readonly string[]): Result<readonly string[]> {
 /** Lets a member leave who neither owes nor is owed anything. New expenses are not shared with them. */
 export function leave(
   database: Database,
-  { group: typed, member, date }: Leaving,
-  writing: Writing,
-): Promise<Result<Written>> {
+  { group: typed, member, date }: LeaveInput,
+  writing: WriteOptions,
+): Promise<Result<WriteResult>> {
   return previewing(database, "append", writing, async (session, guessing) => {
     const group = await findGroup(session, typed, guessing);
     if (!group.ok) return group;
@@ -111,7 +121,7 @@ export function leave(
     if (!who.ok) return who;
     const { value: one } = who;
     if (one.left !== undefined)
-      return failed("left", `${one.name} left ${name} on ${one.left} already`);
+      return failed("left", `${one.name} already left ${name} on ${one.left}`);
     const day = readDay(date, { today: writing.at.slice(0, 10) });
     if (!day.ok) return day;
     const open = await openWith(session, id, one);
@@ -125,7 +135,7 @@ export function leave(
 async function openWith(session: Session, group: string, one: Named): Promise<string | undefined> {
   const [waiting] = await session.query(undeliveredQuery, [group]);
   if (waiting !== undefined) {
-    return "something that happened in the group is not in its balances yet: run `evenly relay` first";
+    return "the group has undelivered events: run `evenly relay` first";
   }
   const rows = await session.query(
     `select currency, amount_minor as minor from balances
@@ -135,7 +145,7 @@ async function openWith(session: Session, group: string, one: Named): Promise<st
   );
   if (rows.length === 0) return undefined;
   const owed = rows.map((row) => amountText(wholeOf(row, "minor"), textOf(row, "currency")));
-  return `${one.name} is at ${joined(owed)}: who leaves is at 0, so settle that first`;
+  return `${one.name} has a balance of ${joined(owed)}: settle it before leaving`;
 }
 
 const undeliveredQuery = `
@@ -154,9 +164,9 @@ const undeliveredQuery = `
 /** Renames a group, or a member if one is given. Runs as the owner, since the application may not update names. */
 export function rename(
   database: Database,
-  { group: typed, member, to }: Renaming,
-  writing: Writing,
-): Promise<Result<Written>> {
+  { group: typed, member, to }: RenameInput,
+  writing: WriteOptions,
+): Promise<Result<WriteResult>> {
   return previewing(database, "owner", writing, async (session, guessing) => {
     const name = readName(to);
     if (!name.ok) return name;
@@ -178,7 +188,7 @@ async function renameGroup(
   if (!other.ok) return other;
   if (other.value !== undefined && other.value.id !== id) return taken(to, "this ledger");
   await session.query("update groups set name = $2 where group_id = $1::uuid", [id, to]);
-  return done(told(to, `${name} is called ${to} now.`));
+  return done(told(to, `Renamed ${name} to ${to}.`));
 }
 
 async function renameMember(
@@ -191,11 +201,15 @@ async function renameMember(
     "update members set name = $3 where group_id = $1::uuid and member_id = $2::uuid",
     [group, one.id, to],
   );
-  return done(told(name, `${one.name} is called ${to} in ${name} now.`));
+  return done(told(name, `Renamed ${one.name} to ${to} in ${name}.`));
 }
 
 function taken(name: string, within: string): Result<never> {
-  return failed("name_taken", `there is a ${name} in ${within} already: choose another name`, name);
+  return failed(
+    "name_taken",
+    `the name ${name} is already used in ${within}: choose another name`,
+    name,
+  );
 }
 
 function readName(typed: string): Result<string> {
@@ -203,7 +217,7 @@ function readName(typed: string): Result<string> {
   if (read.success) return done(read.data);
   return failed(
     "name",
-    `${inMessage(typed)} is not a valid name: write one line of 1 to 200 characters`,
+    `${inMessage(typed)} is not a valid name: use one line of 1 to 200 characters`,
     typed,
   );
 }

@@ -23,7 +23,7 @@ function amountWords(problem: RecordProblem | ParkReason, currency: string): str
   const text = (minor: bigint) => amountText(minor, currency);
   switch (problem.code) {
     case "payer_sum":
-      return `${text(problem.sum)} of ${text(problem.total)} are paid: name who paid the rest, without an amount`;
+      return `${text(problem.sum)} of ${text(problem.total)} is paid: add the payer of the rest, without an amount`;
     case "exact_sum":
       return `the parts add up to ${text(problem.sum)} of ${text(problem.total)}`;
     case "wrong_sign":
@@ -31,7 +31,7 @@ function amountWords(problem: RecordProblem | ParkReason, currency: string): str
     case "not_positive":
       return `the amount is ${text(problem.amount)} and must be more than 0`;
     case "overflow":
-      return `the balance of ${problem.member} would be more than the ledger can hold`;
+      return `the balance of ${problem.member} would exceed the ledger's maximum`;
     default:
       return undefined;
   }

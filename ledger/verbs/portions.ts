@@ -63,7 +63,10 @@ export function readPayers(
   const own = read.value.map(({ who, part }) => ({ who, part: asPaid(part) }));
   const odd = own.find(({ part }) => part === "none");
   if (odd !== undefined) {
-    return failed("payer", `${odd.who.name} paid an amount: write ${odd.who.name}=12.34`);
+    return failed(
+      "payer",
+      `${odd.who.name} is a payer, so only an amount is allowed: use ${odd.who.name}=12.34`,
+    );
   }
   const paid = own.flatMap(({ who, part }) =>
     typeof part === "bigint" ? [{ member: who.id, minor: toMinor(part) }] : [],
@@ -102,12 +105,12 @@ function byPercent(portions: readonly Portion[]): Result<Split> {
   const percents = portions.flatMap(({ who, part }) =>
     part?.is === "percent" ? [{ member: who.id, percent: part.percent }] : [],
   );
-  if (percents.length < portions.length) return mixed("per cent", "Asha=60%,Jonas=40%");
+  if (percents.length < portions.length) return mixed("a percentage", "Asha=60%,Jonas=40%");
   return done({ mode: "percent", percents, ...inTurns });
 }
 
 function mixed(kind: string, example: string): Result<never> {
-  return failed("mixed_split", `where one has ${kind}, all have: write them as ${example}`);
+  return failed("mixed_split", `if one member has ${kind}, all must: use the form ${example}`);
 }
 
 /** Builds an exact split if everyone has an amount. Otherwise the others share the rest, with their adjustments. */
@@ -139,7 +142,7 @@ function readPortions(
     }
     portions.push(read.value);
   }
-  return portions.length === 0 ? failed("nobody", "nobody is named") : done(portions);
+  return portions.length === 0 ? failed("nobody", "no members specified") : done(portions);
 }
 
 /** Splits at commas, unless the whole text is a member's name. */
@@ -174,6 +177,11 @@ function readPart(text: string, currency: string): Result<Part> {
   if (amount.ok) return done({ is: /^[+-]/.test(text) ? "more" : "amount", minor: amount.value });
   if (amount.problem.code !== "malformed_amount")
     return failed("amount", moneyWords(amount.problem));
-  const forms = joined(["an amount (12.34)", "more or less (+5)", "shares (2x)", "per cent (60%)"]);
-  return failed("part", `${inMessage(text)} is not a part of a total: there are ${forms}`);
+  const forms = joined([
+    "an amount (12.34)",
+    "an adjustment (+5)",
+    "shares (2x)",
+    "a percentage (60%)",
+  ]);
+  return failed("part", `${inMessage(text)} is not a valid split: the forms are ${forms}`);
 }

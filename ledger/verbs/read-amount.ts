@@ -14,14 +14,14 @@ export type Amount = { readonly currency: string; readonly minor: Minor };
 export function readAmount(text: string): Result<Amount> {
   const [, number, code] = /^\s*(\S+)\s+(\S+)\s*$/.exec(text) ?? [];
   if (number === undefined || code === undefined) {
-    const problem = `${inMessage(text)} is not an amount with its currency: write one such as 120.50 EUR`;
+    const problem = `${inMessage(text)} is not an amount with a currency: use the format 120.50 EUR`;
     return failed("amount", problem, text);
   }
   const currency = code.toUpperCase();
   const amount = parseAmount(withoutCommas(number, currency), currency);
   if (!amount.ok) return failed("amount", moneyWords(amount.problem), text);
   if (amount.value === 0n)
-    return failed("amount", "the amount is 0: there is nothing to write", text);
+    return failed("amount", "the amount is 0: there is nothing to record", text);
   return done({ currency, minor: amount.value });
 }
 

@@ -7,11 +7,11 @@ import { readBalances } from "../reads/balances.ts";
 import { type Payment as Settlement, settleUp } from "../reads/settle-up.ts";
 import type { Database } from "../store/database.ts";
 import { within } from "../store/within.ts";
-import type { Result, Settling, Writing, Written } from "../types.ts";
+import type { Result, SettleInput, WriteOptions, WriteResult } from "../types.ts";
 import { readDay } from "./add.ts";
 import { inOneCurrency, type Turned } from "./one-currency.ts";
-import type { Telling } from "./tell.ts";
-import { tell } from "./tell.ts";
+import type { WriteContext } from "./record-entry.ts";
+import { recordEntry } from "./record-entry.ts";
 
 /**
  * Writes down the payments after which a group is even, or those of them that some members made. With rates,
@@ -19,25 +19,25 @@ import { tell } from "./tell.ts";
  */
 export function settleGroup(
   database: Database,
-  { group, by, rates, date }: Settling,
-  writing: Writing,
-): Promise<Result<Written>> {
-  return tell(database, group, writing, async (telling) => {
-    const day = readDay(date, telling);
+  { group, by, rates, date }: SettleInput,
+  writing: WriteOptions,
+): Promise<Result<WriteResult>> {
+  return recordEntry(database, group, writing, async (context) => {
+    const day = readDay(date, context);
     if (!day.ok) return day;
-    const read = await readBalances(within(telling.session), undefined, telling.group.id);
+    const read = await readBalances(within(context.session), undefined, context.group.id);
     const balances = read.groups[0]?.balances ?? [];
     const turning =
       rates === undefined ? done({ turned: [], balances }) : inOneCurrency(balances, rates);
     if (!turning.ok) return turning;
     const { turned, balances: open } = turning.value;
-    const payers = payersAmong(by, telling);
+    const payers = payersAmong(by, context);
     if (!payers.ok) return payers;
     const payments = paymentsFor(open).filter(({ from }) => payers.value?.has(from) ?? true);
     if (turned.length + payments.length === 0) {
-      return failed("all_even", `nobody has to pay anything in ${telling.group.name}`);
+      return failed("all_even", `nothing to settle in ${context.group.name}`);
     }
-    const when = { telling, date: day.value, into: rates?.into ?? "" };
+    const when = { context, date: day.value, into: rates?.into ?? "" };
     return done([
       ...(await Promise.all(turned.map((each, at) => turnedEvent(each, at, when)))),
       ...(await Promise.all(payments.map((each, at) => paidEvent(each, at, when)))),
@@ -57,8 +57,8 @@ function paymentsFor(open: Balances["groups"][number]["balances"]): readonly Pay
 
 /** Returns the ids of the selected payers, or undefined for all. */
 function payersAmong(
-  by: Settling["by"],
-  { find }: Telling,
+  by: SettleInput["by"],
+  { find }: WriteContext,
 ): Result<ReadonlySet<string> | undefined> {
   if (by === undefined) return done(undefined);
   const ids = new Set<string>();
@@ -70,16 +70,16 @@ function payersAmong(
   return done(ids);
 }
 
-type When = { readonly telling: Telling; readonly date: string; readonly into: string };
+type When = { readonly context: WriteContext; readonly date: string; readonly into: string };
 
 /** Returns an exchange, or a write-off if the debt converts to less than one minor unit. */
 async function turnedEvent(
   { from, to, amount, rate, worth }: Turned,
   at: number,
-  { telling, date, into }: When,
+  { context, date, into }: When,
 ): Promise<Event> {
-  const fact = await telling.fact(`turned ${at}`);
-  const id = await telling.newId(`turned ${at}`);
+  const fact = await context.fact(`turned ${at}`);
+  const id = await context.newId(`turned ${at}`);
   if (worth > 0n) {
     return { type: "exchange.recorded", ...fact, exchange: id, from, to, date, amount, into, rate };
   }
@@ -97,12 +97,12 @@ async function turnedEvent(
 async function paidEvent(
   { from, to, currency, minor }: Payment,
   at: number,
-  { telling, date }: When,
+  { context, date }: When,
 ): Promise<Event> {
   return {
     type: "settlement.recorded",
-    ...(await telling.fact(`payment ${at}`)),
-    settlement: await telling.newId(`payment ${at}`),
+    ...(await context.fact(`payment ${at}`)),
+    settlement: await context.newId(`payment ${at}`),
     from,
     to,
     date,

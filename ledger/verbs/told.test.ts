@@ -17,7 +17,7 @@ import {
   verify,
   why,
 } from "../index.ts";
-import type { Ledger, Result, Writing, Written } from "../types.ts";
+import type { Ledger, Result, WriteOptions, WriteResult } from "../types.ts";
 
 let ledger: Ledger;
 beforeAll(async () => {
@@ -26,13 +26,13 @@ beforeAll(async () => {
 afterAll(() => ledger.close());
 
 let told = 0;
-function now(): Writing {
+function now(): WriteOptions {
   told += 1;
   return { at: "2026-10-03T09:12:00.000Z", seed: `telling ${told}` };
 }
 
 /** What was written, without the number and the day, or why not. */
-async function said(telling: Promise<Result<Written>>): Promise<string> {
+async function said(telling: Promise<Result<WriteResult>>): Promise<string> {
   const result = await telling;
   return result.ok ? result.value.text.replaceAll(/^\d+ {2}\S+ {2}/gm, "") : result.problem.message;
 }
@@ -47,15 +47,17 @@ async function owed(group: string): Promise<readonly string[]> {
 
 test("a first expense needs a group, and a group people", async () => {
   const dinner = { title: "Dinner", amount: "12 EUR", paid: "Asha" };
-  expect(await said(add(ledger, dinner, now()))).toContain("there is no group yet");
-  expect(await said(addPeople(ledger, { group: "Trip", members: [] }, now()))).toContain("nobody");
+  expect(await said(add(ledger, dinner, now()))).toContain("no groups yet");
+  expect(await said(addPeople(ledger, { group: "Trip", members: [] }, now()))).toContain(
+    "no members specified",
+  );
   const people = { group: "Trip", members: ["Asha", "Jonas,Mia"] };
   expect(await said(addPeople(ledger, people, now()))).toBe(
-    "A new group, Trip: Asha, Jonas and Mia.",
+    "Created group Trip: Asha, Jonas and Mia.",
   );
-  expect(await said(addPeople(ledger, people, now()))).toContain("Trip has them already");
+  expect(await said(addPeople(ledger, people, now()))).toContain("Trip already has these members");
   const more = { group: "trip", members: ["Mia", "Ben"] };
-  expect(await said(addPeople(ledger, more, now()))).toBe("New in Trip: Ben.");
+  expect(await said(addPeople(ledger, more, now()))).toBe("Added to Trip: Ben.");
 });
 
 describe("how a total of 120 EUR is shared", () => {
@@ -70,14 +72,14 @@ describe("how a total of 120 EUR is shared", () => {
     ["A,J,M,B", "Asha 30.00 EUR, Ben 30.00 EUR, Jonas 30.00 EUR, Mia 30.00 EUR"],
     ["Asha=70,Jonas=40", "the parts add up to 110.00 EUR of 120.00 EUR"],
     ["Asha=60%,Jonas=30%", "the percentages add up to 90, off by -10"],
-    ["Asha=60%,Jonas", "where one has per cent, all have: write them as Asha=60%,Jonas=40%"],
-    ["Asha=2x,Jonas=5", "where one has shares, all have: write them as Asha=2x,Jonas"],
+    ["Asha=60%,Jonas", "if one member has a percentage, all must: use the form Asha=60%,Jonas=40%"],
+    ["Asha=2x,Jonas=5", "if one member has shares, all must: use the form Asha=2x,Jonas"],
     ["Asha,Jonas,ash", "Asha is named twice"],
-    ["Asha=much,Jonas", '"much" is not a part of a total'],
-    ["Asha=1.234,Jonas", 'EUR has 2 decimals, and "1.234" has more'],
+    ["Asha=much,Jonas", '"much" is not a valid split'],
+    ["Asha=1.234,Jonas", 'EUR has 2 decimal places, but "1.234" has more'],
     ["Asha=200,Jonas", "Jonas would have -80.00 EUR of 120.00 EUR"],
     ["Zoë", 'there is no "Zoë" in Trip'],
-    [" , ", "nobody is named"],
+    [" , ", "no members specified"],
   ])("%s", async (shared, expected) => {
     const spending = { title: "Dinner", amount: "120 EUR", paid: "Asha", for: shared };
     expect(await said(add(ledger, spending, { ...now(), preview: true }))).toContain(expected);
@@ -87,8 +89,8 @@ describe("how a total of 120 EUR is shared", () => {
 describe("who paid 120 EUR", () => {
   test.each([
     ["Asha=100,Jonas", "Asha and Jonas paid"],
-    ["Asha=100,Jonas=10", "110.00 EUR of 120.00 EUR are paid"],
-    ["Asha=2x", "Asha paid an amount: write Asha=12.34"],
+    ["Asha=100,Jonas=10", "110.00 EUR of 120.00 EUR is paid"],
+    ["Asha=2x", "Asha is a payer, so only an amount is allowed: use Asha=12.34"],
     ["Asha=130,Jonas", "Jonas would have -10.00 EUR of 120.00 EUR"],
   ])("%s", async (paid, expected) => {
     const spending = { title: "Dinner", amount: "120 EUR", paid, for: "Asha,Jonas" };
@@ -104,7 +106,7 @@ test.each([
   ["-20 EUR", "got back 20.00 EUR"],
   ["120,50 EUR", '"120,50" is not an amount'],
   ["1,200 KWD", '"1,200" is not an amount'],
-  ["120.50", "not an amount with its currency"],
+  ["120.50", "not an amount with a currency"],
   ["0 EUR", "the amount is 0"],
   ["12.5 JPY", "JPY has 0 decimals"],
   ["12 XYZ", "XYZ is not an ISO 4217 currency"],
@@ -135,12 +137,10 @@ test("payments and debts that are let go", async () => {
   expect(await said(pay(ledger, paying, now()))).toBe("Jonas paid Asha 30.00 EUR.");
   const forgiveness = { creditor: "Asha", debtor: "Mia", amount: "30 EUR", date: "2026-10-04" };
   expect(await said(forgive(ledger, forgiveness, now()))).toBe(
-    "Asha let go of 30.00 EUR that Mia owed. No money moved.",
+    "Asha forgave 30.00 EUR that Mia owed. No money moved.",
   );
   expect(await owed("Trip")).toEqual(["Asha 30.00 EUR", "Ben -30.00 EUR"]);
-  expect(await said(pay(ledger, { ...paying, to: "jonas" }, now()))).toBe(
-    "Jonas stands on both sides",
-  );
+  expect(await said(pay(ledger, { ...paying, to: "jonas" }, now()))).toBe("Jonas is on both sides");
   expect(await said(pay(ledger, { ...paying, amount: "-3 EUR" }, now()))).toContain("more than 0");
   expect(await said(pay(ledger, { ...paying, date: "2026-02-30" }, now()))).toContain(
     "is not a date",
@@ -151,7 +151,7 @@ test("groups and members are called otherwise, each name once", async () => {
   await addPeople(ledger, { group: "Flat", members: ["Ann", "Bea"] }, now());
   const dinner = { title: "Dinner", amount: "12 EUR", paid: "Ann" };
   expect(await said(add(ledger, dinner, now()))).toBe(
-    "which group? There are Flat and Trip: name one",
+    "no group specified, and the ledger has Flat and Trip: select one with --group",
   );
   expect(await said(add(ledger, { ...dinner, group: "fl" }, now()))).toContain(
     "Ann paid 12.00 EUR",
@@ -160,11 +160,11 @@ test("groups and members are called otherwise, each name once", async () => {
     "already",
   );
   expect(await said(rename(ledger, { group: "Flat", member: "Ann", to: "Ana" }, now()))).toBe(
-    "Ann is called Ana in Flat now.",
+    "Renamed Ann to Ana in Flat.",
   );
   expect(await said(rename(ledger, { group: "Flat", to: "Trip" }, now()))).toContain("already");
   expect(await said(rename(ledger, { group: "Flat", to: "House" }, now()))).toBe(
-    "Flat is called House now.",
+    "Renamed Flat to House.",
   );
   expect(await owed("House")).toEqual(["Ana 6.00 EUR", "Bea -6.00 EUR"]);
 });
@@ -219,9 +219,9 @@ describe("corrections", () => {
   test("what cannot be corrected says why", async () => {
     const wrong = async (entry: string, changes = {}) =>
       said(edit(ledger, { group, entry, ...changes }, now()));
-    expect(await wrong("1", { amount: "3" })).toMatch(/^entry 1 was changed or taken back later/);
+    expect(await wrong("1", { amount: "3" })).toMatch(/^entry 1 was already edited or reversed/);
     expect(await wrong("99", { amount: "3" })).toContain("Office has no entry 99");
-    expect(await wrong("Late lunch")).toContain("say what is different");
+    expect(await wrong("Late lunch")).toContain("nothing to change");
     expect(await wrong("Breakfast", { amount: "3" })).toContain(
       'there is no "Breakfast" in Office',
     );
@@ -230,14 +230,16 @@ describe("corrections", () => {
       { group, title: "Tea", amount: "9 EUR", paid: "Asha=4,Mia", for: "Asha=9" },
       now(),
     );
-    expect(await wrong("Tea", { amount: "10" })).toContain("several people paid it");
-    expect(await wrong("Tea", { amount: "10", paid: "Mia" })).toContain("it was shared by amounts");
+    expect(await wrong("Tea", { amount: "10" })).toContain("has several payers");
+    expect(await wrong("Tea", { amount: "10", paid: "Mia" })).toContain(
+      "was split by exact amounts",
+    );
     await add(ledger, { group, title: "Tea", amount: "9 EUR", paid: "Mia", for: "Mia" }, now());
-    expect(await wrong("Tea", { amount: "10" })).toContain("name one by its number");
+    expect(await wrong("Tea", { amount: "10" })).toContain("use the entry number");
     const empty = { group: "Nobody", members: ["Ann"] };
     await addPeople(ledger, empty, now());
     expect(await said(undo(ledger, { group: "Nobody" }, now()))).toContain(
-      "nothing is written in Nobody yet",
+      "Nobody has no entries yet",
     );
   });
 
@@ -267,9 +269,7 @@ describe("who leaves", () => {
     await addPeople(ledger, { group: "Home", members: ["Asha", "Ben", "Cleo"] }, now());
     const gas = { group: "Home", title: "Gas", amount: "90 EUR", paid: "Asha", date: "2026-09-30" };
     await add(ledger, gas, now());
-    expect(await going("Ben")).toBe(
-      "Ben is at -30.00 EUR: who leaves is at 0, so settle that first",
-    );
+    expect(await going("Ben")).toBe("Ben has a balance of -30.00 EUR: settle it before leaving");
     await pay(ledger, { group: "Home", from: "Ben", to: "Asha", amount: "30 EUR" }, now());
     expect(await going("Ben")).toBe("Ben left Home on 2026-10-03.");
     expect(await going("Ben")).toBe("Ben left Home on 2026-10-03 already");
@@ -284,7 +284,7 @@ describe("who leaves", () => {
       "shared by Ben",
     );
     expect(await said(addPeople(ledger, { group: "Home", members: ["Ben", "Dora"] }, now()))).toBe(
-      "New in Home: Dora.\nBack in Home: Ben.",
+      "Added to Home: Dora.\nRejoined Home: Ben.",
     );
     expect(
       await said(add(ledger, { ...later, for: "Ben", amount: "-1 EUR", paid: "Ben" }, now())),
@@ -319,13 +319,13 @@ describe("a trip in three currencies", () => {
     const text = await settled({ rates });
     expect(text).toMatch(/exchanged 16,000 JPY for 97\.60 EUR with Asha/);
     expect(await owed(group)).toEqual([]);
-    expect(await settled()).toBe("nobody has to pay anything in Kyoto");
+    expect(await settled()).toBe("nothing to settle in Kyoto");
   });
 
   test("what is worth less than a cent is let go", async () => {
     await add(ledger, { group, title: "Sweet", amount: "1 JPY", paid: "Asha", for: "Mia" }, now());
     expect(await settled({ rates: { into: "EUR", rates: ["JPY=0.001"] } })).toContain(
-      "Asha let go of 1 JPY",
+      "Asha forgave 1 JPY",
     );
     expect(await owed(group)).toEqual([]);
   });
@@ -338,7 +338,7 @@ describe("a trip in three currencies", () => {
     );
     expect(await settled({ by: "Mia" })).toBe("Mia paid Asha 3.00 EUR.");
     expect(await owed(group)).toEqual(["Asha 3.00 EUR", "Jonas -3.00 EUR"]);
-    expect(await settled({ by: "Mia" })).toBe("nobody has to pay anything in Kyoto");
+    expect(await settled({ by: "Mia" })).toBe("nothing to settle in Kyoto");
   });
 });
 

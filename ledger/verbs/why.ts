@@ -2,7 +2,7 @@ import { done } from "../outcome.ts";
 import { readBook } from "../reads/book.ts";
 import { amountText } from "../report/words.ts";
 import type { Database } from "../store/database.ts";
-import type { Asking, Entry, Log, Reason, Result } from "../types.ts";
+import type { BalanceExplanation, Entry, Log, Result, WhyQuery } from "../types.ts";
 import { logsOf } from "./entries.ts";
 import { findName } from "./find-name.ts";
 import { findGroup } from "./groups.ts";
@@ -31,8 +31,8 @@ export async function groupOf(
 /** Lists the entries that make up a member's balances. Reversed entries and their reversals are left out. */
 export async function explainBalance(
   database: Database,
-  { group: typed, member }: Asking,
-): Promise<Result<readonly Reason[]>> {
+  { group: typed, member }: WhyQuery,
+): Promise<Result<readonly BalanceExplanation[]>> {
   const group = await database.transaction("snapshot", (session) => findGroup(session, typed));
   if (!group.ok) return group;
   const { id, name: within, members: among } = group.value;

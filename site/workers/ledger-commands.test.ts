@@ -48,7 +48,7 @@ test("what cannot be run ends as it does in a shell, and what is not known is re
   });
   for (const [line, why] of [
     ["execute-schedules", 'unknown command "execute-schedules"'],
-    ["verify-ledger --database=x", "a page has neither servers nor folders"],
+    ["verify-ledger --database=x", "--database and --data are not available in the browser"],
     ["verify-ledger --fast", "unknown option --fast"],
   ] as const) {
     expect(await run(line)).toMatchObject({ exitCode: 2, stderr: expect.stringContaining(why) });

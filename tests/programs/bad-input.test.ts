@@ -163,7 +163,7 @@ const rows: readonly Row[] = [
     "a table with an open quote, 10 MB long",
     importing,
     `${heading}\n2026-10-03,"${"a".repeat(1e7)}`,
-    "file is not valid CSV: in row 2 a quote is not closed",
+    "file is not valid CSV: in row 2 a quote is unclosed",
   ],
   [
     "a table of too many rows",
@@ -193,13 +193,13 @@ const rows: readonly Row[] = [
     "an amount of a million zeros",
     importing,
     goodTable.replace("10.00", `1.${"0".repeat(1e6)}1`),
-    "more characters is not an amount of its currency",
+    "more characters is not a valid amount in its currency",
   ],
   [
     "events with a key twice",
     balances,
     events.replace("{", '{"schema": 1,'),
-    'file:2:3: this is not valid JSON: the key "schema"',
+    'file:2:3: invalid JSON: the key "schema"',
   ],
   [
     "events with a key of prototypes",
@@ -270,12 +270,12 @@ describe("a place that is not what it should be", () => {
     [
       "a ledger in a file",
       () => ["evenly", "balances", "--data", "table.csv"],
-      "table.csv is not a folder",
+      "table.csv is not a directory",
     ],
     [
       "a ledger below a file",
       () => ["evenly", "balances", "--data", "table.csv/x"],
-      "there is no ledger here: table.csv/x does not exist",
+      "no ledger found: table.csv/x does not exist",
     ],
     [
       "a result in the place of a folder",

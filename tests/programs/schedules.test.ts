@@ -214,10 +214,10 @@ describe("a server that does otherwise is noticed", () => {
       "select 1",
     );
     expect(await differences(unlocked)).toEqual([
-      "correction: expense should wait, and went on",
-      "expense: correction should wait, and went on",
-      "relay: correction should wait, and went on",
-      "relay: expense should wait, and went on",
+      "correction: expense should have blocked, but continued",
+      "expense: correction should have blocked, but continued",
+      "relay: correction should have blocked, but continued",
+      "relay: expense should have blocked, but continued",
     ]);
   });
 
@@ -290,7 +290,7 @@ describe("evenly execute-schedules", () => {
       model,
     ]);
     expect(other.status).toBe(2);
-    expect(other.stderr).toContain("is the result of another scenario than below-watermark.json");
+    expect(other.stderr).toContain("was not generated from below-watermark.json");
     const args = ["execute-schedules", "--scenario", "by-id.json", "--model", model];
     const nobody = run("../../ledger/main.ts", args, { PGHOST: folder, PGUSER: "postgres" });
     expect(nobody.status).toBe(2);

@@ -101,7 +101,7 @@ describe("the forgeries", () => {
       expect.stringContaining("instead of 0"),
       expect.stringContaining("breaks at journal"),
       "",
-      expect.stringContaining("was kept as"),
+      expect.stringContaining("was anchored as"),
     ]);
     await go.press("Enter");
     const price = page.locator("correct-bill input");

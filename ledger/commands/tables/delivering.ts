@@ -6,30 +6,30 @@ import { output, place } from "./flags.ts";
 
 const wholeMax = 999_999_999;
 
-const event = { about: "its id" } as const satisfies Operand;
+const event = { about: "the event id" } as const satisfies Operand;
 
 const rebase = command({
   name: "rebase",
-  about: "go on in a database restored from a dump, where transaction ids start again",
+  about: "resume delivery after restoring the database from a dump",
   flags: place,
   run: async (given, world: World) => (await import("../relay.ts")).rebaseCommand(world, given),
 });
 
 export const relay = command({
   name: "relay",
-  about: "hand the outbox to the ledger, in the order of its transactions",
+  about: "deliver outbox events to the ledger in transaction order",
   flags: {
     ...place,
-    follow: { about: "go on until the process is asked to end" },
+    follow: { about: "keep polling until interrupted" },
     every: {
       takes: "ms",
-      about: "how long to wait when there is nothing",
+      about: "polling interval when the outbox is empty",
       whole: [1, wholeMax],
       otherwise: 1000,
     },
     batch: {
       takes: "events",
-      about: "how many events are read at once",
+      about: "number of events per batch",
       whole: [1, wholeMax],
       otherwise: 1000,
     },
@@ -41,12 +41,12 @@ export const relay = command({
 
 export const status = command({
   name: "status",
-  about: "how far the relay is behind, and who holds it back",
+  about: "show the relay's lag and the transactions that block it",
   flags: {
     ...place,
     alertAfter: {
       takes: "ms",
-      about: "status 1 when the oldest event is older",
+      about: "exit with code 1 if the oldest undelivered event is older than this",
       whole: [1, wholeMax],
       otherwise: 120_000,
     },
@@ -57,35 +57,39 @@ export const status = command({
 
 export const parked = group<LedgerNeeds>({
   name: "parked",
-  about: "events that wait for a person",
+  about: "manage parked events, which could not be applied",
   commands: [
     command({
       name: "list",
-      about: "all of them, the oldest first",
+      about: "list parked events, oldest first",
       flags: { ...place, ...output },
       run: async (given, world: World) => (await import("../parked.ts")).parkedList(world, given),
     }),
     command({
       name: "show",
-      about: "what one says",
+      about: "show a parked event and why it was parked",
       operands: { event },
       flags: { ...place, ...output },
       run: async (given, world: World) => (await import("../parked.ts")).parkedShow(world, given),
     }),
     command({
       name: "retry",
-      about: "hand one to the ledger again, and then those that wait behind it",
+      about: "retry a parked event, then the events blocked behind it",
       operands: { event },
       flags: { ...place, ...output },
       run: async (given, world: World) => (await import("../parked.ts")).parkedRetry(world, given),
     }),
     command({
       name: "drop",
-      about: "take one out of the way for good; what it said is kept",
+      about: "skip a parked event permanently; its payload is kept",
       operands: { event },
       flags: {
         ...place,
-        because: { takes: "why", about: "for whoever reads it later", isRequired: true },
+        because: {
+          takes: "why",
+          about: "the reason, which is stored with the event",
+          isRequired: true,
+        },
         ...output,
       },
       run: async (given, world: World) => (await import("../parked.ts")).parkedDrop(world, given),

@@ -6,22 +6,22 @@ import { events, ofGroup, place } from "./flags.ts";
 
 export const exportBook = command({
   name: "export",
-  about: "every posting for another program, or a table for people",
+  about: "export postings for another program, or a table for a spreadsheet",
   notes: `
-A table has a row for each entry of a group and a column for each person, as Splitwise's have. \`evenly import\` reads
-it again.`,
+The table format has one row per entry and one column per member, like a Splitwise export. \`evenly import\` can read
+it.`,
   flags: {
     ...ofGroup,
     ...place,
     ...events,
     to: {
       takes: "format",
-      about: "of the file",
+      about: "output format",
       choices: ["csv", "jsonl", "hledger", "beancount", "table"],
       isRequired: true,
     },
-    names: { about: "hledger and beancount: call accounts by names in place of ids" },
-    result: { takes: "file", about: "write it here instead of printing it", writes: true },
+    names: { about: "hledger and beancount: use names instead of ids in account names" },
+    result: { takes: "file", about: "write to this file instead of stdout", writes: true },
   },
   run: async (given, world: World) => (await import("../exchange.ts")).exportCommand(world, given),
 });
@@ -30,37 +30,40 @@ it again.`,
 const tableHints = {
   dates: {
     takes: "order",
-    about: "of days such as 10/4/2026, where no other day tells",
+    about: "how to read ambiguous dates such as 10/4/2026",
     choices: ["day-first", "month-first"],
   },
   payments: {
     takes: "word",
-    about: "the category of payments, where the file's language is not known",
+    about: "the category that marks payments, if the file's language is not recognized",
   },
-  encoding: { takes: "name", about: "of a file that is not UTF-8, such as windows-1250" },
+  encoding: {
+    takes: "name",
+    about: "the file's encoding if it is not UTF-8, such as windows-1250",
+  },
 } as const satisfies Flags;
 
 export const importFile = command({
   name: "import",
-  about: "take the CSV that Splitwise exports for a group, again each month if you like",
+  about: "import a Splitwise CSV export into a group",
   notes: `
-With --own, --data or --database the file goes into the group that is there: what was imported before is known.
-Without a ledger its events are printed, for \`evenly apply\`.`,
+With --own, --data or --database, rows are added to the group and unchanged rows from earlier imports are skipped.
+Without a ledger, the rows are printed as events for \`evenly apply\`.`,
   operands: { csv: { about: "the exported file", reads: true } },
   flags: {
     ...place,
-    group: { takes: "name", about: "what the group is called", isRequired: true },
-    own: { about: "into your own ledger, where `evenly add` writes" },
+    group: { takes: "name", about: "the group's name", isRequired: true },
+    own: { about: "import into the default ledger, which `evenly add` uses" },
     as: {
       takes: "who",
-      about: 'who somebody in the file is in the group: "Ann R.=Ann Rao"',
+      about: 'map a name in the file to a member: "Ann R.=Ann Rao"',
       many: "repeated",
     },
-    dropMissing: { about: "take back what was imported before and is no longer in the file" },
+    dropMissing: { about: "reverse previously imported entries that are no longer in the file" },
     ...tableHints,
     result: {
       takes: "file",
-      about: "write the events here",
+      about: "write the events to this file",
       writes: true,
     },
   },

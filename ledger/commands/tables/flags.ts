@@ -3,32 +3,39 @@ import type { Flags } from "@receipts/command-line/table.ts";
 // Flags that several commands of `evenly` take.
 
 export const database = {
-  database: { takes: "url", about: "a PostgreSQL server, such as postgres://user@host/ledger" },
+  database: {
+    takes: "url",
+    about: "PostgreSQL connection URL, such as postgres://user@host/ledger",
+  },
 } as const satisfies Flags;
 
 export const place = {
   ...database,
-  data: { takes: "folder", about: "a folder that keeps the ledger", reads: true },
+  data: { takes: "folder", about: "directory of a local ledger", reads: true },
 } as const satisfies Flags;
 
 export const output = {
   format: {
     takes: "format",
-    about: "what is printed",
+    about: "output format",
     choices: ["text", "json"],
     otherwise: "text",
   },
-  result: { takes: "file", about: "write the JSON here as well", writes: true },
+  result: { takes: "file", about: "also write the JSON result to this file", writes: true },
 } as const satisfies Flags;
 
 export const book = {
-  book: { takes: "file", about: "write every journal, posting and balance here", writes: true },
+  book: {
+    takes: "file",
+    about: "write all journals, postings and balances to this file",
+    writes: true,
+  },
 } as const satisfies Flags;
 
 export const events = {
   events: {
     takes: "file",
-    about: "make a ledger in memory from this file of events",
+    about: "create an in-memory ledger from this events file",
     reads: true,
   },
 } as const satisfies Flags;
@@ -36,16 +43,16 @@ export const events = {
 export const tamper = {
   tamper: {
     takes: "file",
-    about: "then run this SQL on it as the owner, to see what is found",
+    about: "run this SQL as the owner on the in-memory ledger, to test verification",
     many: "repeated",
     reads: true,
   },
 } as const satisfies Flags;
 
 export const asOf = {
-  asOf: { takes: "date", about: "only what happened until this day, such as 2026-10-03" },
+  asOf: { takes: "date", about: "include only entries up to this date, such as 2026-10-03" },
 } as const satisfies Flags;
 
 export const ofGroup = {
-  group: { takes: "name", about: "only of this group" },
+  group: { takes: "name", about: "include only this group" },
 } as const satisfies Flags;

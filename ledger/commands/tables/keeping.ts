@@ -6,12 +6,12 @@ import { book, events, output, place, tamper } from "./flags.ts";
 
 export const migrate = command({
   name: "migrate",
-  about: "make a ledger, or bring one to the newest schema",
+  about: "create a ledger, or upgrade it to the latest schema",
   flags: {
     ...place,
     schema: {
       takes: "file",
-      about: "write the schema that all migrations add up to",
+      about: "write the complete schema to this file as SQL",
       writes: true,
     },
   },
@@ -21,7 +21,7 @@ export const migrate = command({
 export const apply = command({
   name: "apply",
   about: "record events and append their journals",
-  operands: { events: { about: "a file of evenly.events/1", reads: true } },
+  operands: { events: { about: "an evenly.events/1 or evenly.events/2 file", reads: true } },
   flags: { ...place, ...output, ...book },
   run: async ({ events: file, ...given }, world: World) =>
     (await import("../apply.ts")).applyCommand(world, { ...given, file }),
@@ -29,8 +29,8 @@ export const apply = command({
 
 export const attempt = command({
   name: "attempt",
-  about: "try things on a new ledger in memory, and see what refuses them",
-  operands: { script: { about: "a file of evenly.script/1", reads: true } },
+  about: "run a script on a new in-memory ledger and report which steps are rejected",
+  operands: { script: { about: "an evenly.script/1 file", reads: true } },
   flags: { ...output, ...book },
   run: async ({ script: file, ...given }, world: World) =>
     (await import("../attempt.ts")).attemptCommand(world, { ...given, file }),
@@ -38,9 +38,9 @@ export const attempt = command({
 
 export const verifyLedger = command({
   name: "verify-ledger",
-  about: "compare what the ledger says with what it can be computed from",
+  about: "check balances, journals, hash chains and database guards",
   notes: `
-Exit status: 0 clean; 1 something is found; 2 it could not be looked at, such as a server that is down.`,
+Exit codes: 0 clean, 1 problems found, 2 could not run (for example, the server is down).`,
   flags: {
     ...place,
     ...events,
@@ -49,7 +49,7 @@ Exit status: 0 clean; 1 something is found; 2 it could not be looked at, such as
     ...book,
     anchor: {
       takes: "file",
-      about: "heads that `evenly heads` wrote before and you kept elsewhere",
+      about: "also check against chain heads saved earlier by `evenly heads`",
       reads: true,
     },
   },
@@ -59,15 +59,15 @@ Exit status: 0 clean; 1 something is found; 2 it could not be looked at, such as
 
 export const heads = command({
   name: "heads",
-  about: "the end of each group's chain, to be kept elsewhere and verified against later",
+  about: "print the head of each group's hash chain, for verify-ledger --anchor",
   flags: { ...place, ...events, ...output },
   run: async (given, world: World) => (await import("../heads.ts")).headsCommand(world, given),
 });
 
 export const rebuildBalances = command({
   name: "rebuild-balances",
-  about: "make the balances again from the postings",
-  operands: { group: { about: "the id of one group; left out, all of them", isOptional: true } },
+  about: "recompute balances from the postings",
+  operands: { group: { about: "a group id (default: all groups)", isOptional: true } },
   flags: { ...place, ...events, ...tamper, ...output, ...book },
   run: async (given, world: World) =>
     (await import("../rebuild-balances.ts")).rebuildCommand(world, given),

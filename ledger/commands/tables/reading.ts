@@ -6,13 +6,16 @@ import { asOf, events, ofGroup, output, place } from "./flags.ts";
 
 export const balances = command({
   name: "balances",
-  about: "what each group owes its members",
+  about: "show each member's balance",
   flags: {
     ...ofGroup,
     ...place,
     ...events,
     ...asOf,
-    recordedUntil: { takes: "instant", about: "only what the ledger knew at this moment, in UTC" },
+    recordedUntil: {
+      takes: "instant",
+      about: "include only entries recorded by this UTC timestamp",
+    },
     ...output,
   },
   run: async (given, world: World) => (await import("../reads.ts")).balancesCommand(world, given),
@@ -20,7 +23,7 @@ export const balances = command({
 
 export const paid = command({
   name: "paid",
-  about: "what members really paid each other, write-offs left out",
+  about: "show payments between members, excluding write-offs",
   flags: {
     ...ofGroup,
     ...place,
@@ -33,19 +36,19 @@ export const paid = command({
 
 export const settleUp = command({
   name: "settle-up",
-  about: "the fewest payments after which nobody owes anything",
+  about: "find the fewest payments that settle all debts",
   flags: {
     ...ofGroup,
-    in: { takes: "currency", about: "count all debts in this one, each at its --rate" },
+    in: { takes: "currency", about: "convert all debts to this currency, using --rate" },
     rate: {
       takes: "rate",
-      about: "what one unit of another currency is worth in it, such as JPY=0.0061",
+      about: "value of one unit of another currency in the --in currency, such as JPY=0.0061",
       many: "repeated",
     },
-    record: { about: "write the payments down: they were made" },
-    by: { takes: "names", about: "write down only what these members pay", many: "repeated" },
-    date: { takes: "date", about: "when they were made; today unless given" },
-    yes: { about: "write without asking, as in a script" },
+    record: { about: "record the payments as made" },
+    by: { takes: "names", about: "record only payments made by these members", many: "repeated" },
+    date: { takes: "date", about: "date of the payments (default: today)" },
+    yes: { about: "skip the confirmation prompt" },
     ...place,
     ...events,
     ...output,
@@ -56,14 +59,14 @@ export const settleUp = command({
 
 export const feed = command({
   name: "feed",
-  about: "what happened, in sentences",
+  about: "show the activity feed, oldest first",
   flags: {
     ...ofGroup,
     ...place,
     ...events,
     language: {
       takes: "language",
-      about: "of the sentences",
+      about: "language of the feed",
       choices: ["en", "ja"],
       otherwise: "en",
     },
@@ -74,15 +77,15 @@ export const feed = command({
 
 export const log = command({
   name: "log",
-  about: "what happened, the newest first, with the numbers by which entries are corrected",
+  about: "list entries with their numbers, newest first",
   flags: { ...ofGroup, ...place, ...events, ...output },
   run: async (given, world: World) => (await import("../log.ts")).logCommand(world, given),
 });
 
 export const why = command({
   name: "why",
-  about: "what a member's balance is made of",
-  operands: { member: { about: "their name" } },
+  about: "list the entries that make up a member's balance",
+  operands: { member: { about: "the member's name" } },
   flags: { ...ofGroup, ...place, ...events, ...output },
   run: async (given, world: World) => (await import("../log.ts")).whyCommand(world, given),
 });

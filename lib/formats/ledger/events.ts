@@ -14,7 +14,7 @@ import { wholeSchema } from "./minor.ts";
 /** A name or title: one non-empty line. Lone surrogates are refused because they cannot be stored. */
 export const labelSchema = textMatching(
   /^(?!\s)[^\p{Cc}\p{Cs}]{1,200}(?<!\s)$/u,
-  "one line of 1 to 200 characters without spaces at its ends",
+  "one line of 1 to 200 characters without leading or trailing spaces",
 );
 
 const percentSchema = textMatching(
@@ -92,7 +92,7 @@ const firstExpenseCreatedSchema = z.strictObject({
   type: z.literal("expense.created"),
   ...fact,
   expense: idSchema,
-  version: z.literal(1, { error: "1, because a new expense starts there" }),
+  version: z.literal(1, { error: "1, because a new expense starts at version 1" }),
   ...expenseContent,
 });
 

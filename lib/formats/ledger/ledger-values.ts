@@ -11,19 +11,19 @@ export function textMatching(form: RegExp, expected: string) {
 /** A UUID of any version: the ledger makes version 7, others may have made the ids it is given. */
 export const idSchema = textMatching(
   /^[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}$/,
-  "a UUID in lower case",
+  "a lowercase UUID",
 );
 
 /** A day of the calendar, `2026-10-03`. No zone: an expense happened on the day its people say. */
 export const dateSchema = z
-  .string({ error: "a date, written 2026-10-03" })
-  .refine(isCalendarDate, { error: "a date that exists, written 2026-10-03" });
+  .string({ error: "a date in the format 2026-10-03" })
+  .refine(isCalendarDate, { error: "a valid date in the format 2026-10-03" });
 
 /** An instant in UTC with milliseconds, `2026-10-03T09:12:00.000Z`. */
 export const instantSchema = z
-  .string({ error: "an instant, written 2026-10-03T09:12:00.000Z" })
+  .string({ error: "a timestamp in the format 2026-10-03T09:12:00.000Z" })
   .refine(isInstant, {
-    error: "an instant in UTC with milliseconds, written 2026-10-03T09:12:00.000Z",
+    error: "a UTC timestamp with milliseconds in the format 2026-10-03T09:12:00.000Z",
   });
 
 /** The shape of an ISO 4217 code. The ledger's table decides whether the currency exists. */

@@ -47,7 +47,7 @@ export const minorSchema = z.codec(
       context.issues.push({
         code: "custom",
         input: text,
-        message: `minor units between ${-MINOR_MAX} and ${MINOR_MAX}, which is what an int64 holds`,
+        message: `minor units between ${-MINOR_MAX} and ${MINOR_MAX}, the range of an int64`,
       });
       return z.NEVER;
     },

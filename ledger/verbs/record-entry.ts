@@ -12,7 +12,7 @@ import { done } from "../outcome.ts";
 import { readBook } from "../reads/book.ts";
 import type { Database, Session } from "../store/database.ts";
 import { within } from "../store/within.ts";
-import type { Result, Writing, Written } from "../types.ts";
+import type { Result, WriteOptions, WriteResult } from "../types.ts";
 import { entryText, logsOf } from "./entries.ts";
 import type { Guessing } from "./find-name.ts";
 import { findName } from "./find-name.ts";
@@ -24,7 +24,7 @@ import { previewing } from "./preview.ts";
 import { idsFrom } from "./seeded-ids.ts";
 
 /** The context in which a verb builds its events. */
-export type Telling = {
+export type WriteContext = {
   readonly session: Session;
   readonly group: KnownGroup;
   readonly find: Find;
@@ -35,26 +35,26 @@ export type Telling = {
   readonly today: string;
 };
 
-type EventsOf = (telling: Telling) => Promise<Result<readonly Event[]>>;
+type EventsOf = (context: WriteContext) => Promise<Result<readonly Event[]>>;
 
 /**
  * Records and delivers a group's events atomically, and returns their log entries. A preview is rolled back. A
  * retry with the same seed adds nothing.
  */
-export function tell(
+export function recordEntry(
   database: Database,
   group: string | undefined,
-  writing: Writing,
+  writing: WriteOptions,
   eventsOf: EventsOf,
-): Promise<Result<Written>> {
+): Promise<Result<WriteResult>> {
   return previewing(database, "append", writing, async (session, guessing) => {
     const found = await findGroup(session, group, guessing);
     if (!found.ok) return found;
-    return tellIn(session, found.value, { writing, guessing, eventsOf });
+    return recordIn(session, found.value, { writing, guessing, eventsOf });
   });
 }
 
-async function tellIn(
+async function recordIn(
   session: Session,
   group: KnownGroup,
   {
@@ -62,11 +62,11 @@ async function tellIn(
     guessing,
     eventsOf,
   }: {
-    readonly writing: Writing;
+    readonly writing: WriteOptions;
     readonly guessing: Guessing | undefined;
     readonly eventsOf: EventsOf;
   },
-): Promise<Result<Omit<Written, "guesses">>> {
+): Promise<Result<Omit<WriteResult, "guesses">>> {
   // Lock before any write, and before reading what the events build on: see lock_group.
   await session.query("select lock_group($1::uuid)", [group.id]);
   const moment = Date.parse(at);
@@ -97,7 +97,7 @@ function goneBefore(event: Event, { name, members }: KnownGroup): readonly Resul
   return members.flatMap(({ id, name: who, left }) => {
     if (left === undefined || !named.includes(id)) return [];
     if (!("date" in event) || event.date <= left) return [];
-    const back = `\`evenly group add ${name} ${who}\` brings them back`;
+    const back = `\`evenly group add ${name} ${who}\` adds them again`;
     return [failed("left", `${who} left ${name} on ${left}: ${back}`, who)];
   });
 }
@@ -110,7 +110,7 @@ async function applied(
 ): Promise<Result<readonly string[]>> {
   const facts: Events = { schema: "evenly.events/2", groups: [], events: [...events] };
   const outcome = await apply(database, facts, { live: stamps });
-  if (!outcome.ok) throw new Error(`${outcome.problem.code} in a telling without groups`);
+  if (!outcome.ok) throw new Error(`${outcome.problem.code} in a write that declares no groups`);
   const journals: string[] = [];
   for (const application of outcome.value) {
     if (application.tag === "applied") {
@@ -119,7 +119,7 @@ async function applied(
     }
     const { event } = application;
     if (application.tag === "refused" && hasOnlyOutboxRow(application.problem)) {
-      const delivery = await tellAlone(database, event, stamps);
+      const delivery = await recordInOutbox(database, event, stamps);
       if (delivery.tag === "applied") {
         journals.push(...delivery.journals.map(({ journal }) => journal));
         continue;
@@ -138,7 +138,7 @@ function hasOnlyOutboxRow(problem: RecordProblem): boolean {
 }
 
 /** Writes and delivers an outbox event without an application row. */
-async function tellAlone(database: Database, event: Event, stamps: Stamps): Promise<Delivery> {
+async function recordInOutbox(database: Database, event: Event, stamps: Stamps): Promise<Delivery> {
   await database.transaction("append", (session) =>
     session.query(
       `insert into outbox (event_id, group_id, event_type, payload)
