@@ -32,8 +32,8 @@ afterAll(async () => {
 
 const stamp = { at: "2026-10-04T08:00:00.000Z", seed: "door" };
 
-test("the example of PACKAGE.md has no type that is wrong, and prints what is said below it", () => {
-  const readme = readFileSync("ledger/PACKAGE.md", "utf8");
+test("the example in the library guide type-checks and prints the documented output", () => {
+  const readme = readFileSync("docs/evenly/library.md", "utf8");
   const example = join(folder, "example.ts");
   writeFileSync(example, /```ts\n([\s\S]*?)```/.exec(readme)?.[1] ?? "");
   const run = (...args: readonly string[]) =>

@@ -11,7 +11,7 @@ import { evenly } from "./testing/evenly.ts";
 
 // Every recipe is run as it is written.
 
-const text = readFileSync("ledger/RECIPES.md", "utf8");
+const text = readFileSync("docs/evenly/recipes.md", "utf8");
 const recipe = (title: string) =>
   new RegExp(`## ${title}\\n[\\s\\S]*?\`\`\`(?:ts|sql)\\n([\\s\\S]*?)\`\`\``).exec(text)?.[1] ?? "";
 
@@ -65,8 +65,8 @@ async function owed(): Promise<readonly string[]> {
 }
 
 test("a trip, in fewer than 40 lines", () => {
-  expect(recipe("A trip").split("\n").length).toBeLessThan(40);
-  const { stdout, stderr } = run("A trip");
+  expect(recipe("Trip expenses").split("\n").length).toBeLessThan(40);
+  const { stdout, stderr } = run("Trip expenses");
   expect(stderr).toBe("");
   const left = stdout.trimEnd().split("\n").slice(-9);
   expect(left.filter((line) => !/^(Asha|Jonas|Mia) 0(\.00)? (EUR|INR|JPY)$/.test(line))).toEqual(
@@ -75,16 +75,16 @@ test("a trip, in fewer than 40 lines", () => {
 });
 
 test("an order and its expense: both, or neither", async () => {
-  expect(run("Inside your own transaction")).toMatchObject({ stderr: "", status: 0 });
+  expect(run("Joining a transaction")).toMatchObject({ stderr: "", status: 0 });
   const once = ["Asha 20.00 EUR", "Jonas -10.00 EUR", "Mia -10.00 EUR"];
   expect(await owed()).toEqual(once);
   // The table takes no second order of this title.
-  expect(run("Inside your own transaction").status).toBe(1);
+  expect(run("Joining a transaction").status).toBe(1);
   expect(await owed()).toEqual(once);
   // And here the ledger takes no expense: the order is gone with it.
   await sql("delete from orders");
   const file = join(folder, "stranger.ts");
-  writeFileSync(file, recipe("Inside your own transaction").replace('paid: "Asha"', 'paid: "Zoe"'));
+  writeFileSync(file, recipe("Joining a transaction").replace('paid: "Asha"', 'paid: "Zoe"'));
   const env = { ...process.env, DATABASE_URL: url };
   const refused = spawnSync(process.execPath, [file], { encoding: "utf8", env });
   expect(refused.stderr).toContain('there is no "Zoe" in Office');
@@ -92,7 +92,7 @@ test("an order and its expense: both, or neither", async () => {
 });
 
 test("an event in SQL alone is relayed, has its title in the feed, and can be corrected", async () => {
-  expect(await sql(recipe("From SQL alone"))).toBe(1);
+  expect(await sql(recipe("Plain SQL"))).toBe(1);
   const at = ["--database", url] as const;
   expect((await evenly("relay", ...at)).out).toContain("1 applied, ");
   expect((await evenly("feed", ...at)).out).toContain("Asha paid 9.00 EUR for “Coffee”");
@@ -106,17 +106,17 @@ test("an event in SQL alone is relayed, has its title in the feed, and can be co
 });
 
 test("a consumer gets each event once, unless it fails", () => {
-  const first = run("From the outbox to a consumer");
+  const first = run("Outbox consumer");
   expect(first.stderr).toBe("");
   expect(first.stdout).toContain("expense.created Toner\n");
   expect(first.stdout).toContain("expense.created Coffee\n");
-  expect(run("From the outbox to a consumer").stdout).toBe("0 events\n");
+  expect(run("Outbox consumer").stdout).toBe("0 events\n");
 });
 
 test("a form adds an expense once, however often it is sent, and says what is wrong", async () => {
   const port = await freePort();
   const env = { ...process.env, DATABASE_URL: url, PORT: String(port) };
-  const form = spawn(process.execPath, [written("A form")], { env, stdio: "ignore" });
+  const form = spawn(process.execPath, [written("Web form")], { env, stdio: "ignore" });
   try {
     const address = `http://127.0.0.1:${port}/`;
     const page = await firstAnswer(address, form);

@@ -11,7 +11,8 @@ import { openPostgres } from "../store/postgres.ts";
 
 // The line for a crontab, as the manual has it, run as cron runs it.
 
-const [line = ""] = /^15 3 \* \* \* .*$/m.exec(readFileSync("ledger/README.md", "utf8")) ?? [];
+const [line = ""] =
+  /^15 3 \* \* \* .*$/m.exec(readFileSync("docs/evenly/verification.md", "utf8")) ?? [];
 
 const [installation] = await installations();
 if (installation === undefined) throw new Error("this machine has no PostgreSQL");
@@ -59,7 +60,7 @@ test("the nightly line mails what was found or why nothing was, and is silent wh
   program("mail", '{ echo "$@"; cat; } > "$(dirname "$0")/sent"');
 
   await sql("postgres", "create database ledger");
-  expect(night().mail).toMatch(/^-s evenly: status 2 ops@\S+\nevenly: there is no ledger here: /);
+  expect(night().mail).toMatch(/^-s evenly: status 2 ops@\S+\nevenly: no ledger found: /);
 
   const ledger = await openPostgres(server.url("postgres", "ledger"));
   expect((await migrate(ledger, migrationSources)).ok).toBe(true);

@@ -46,13 +46,13 @@ describe("a file that is imported again", () => {
   test("brings what is new, whatever a spreadsheet made of it", async () => {
     const evenly = await onOneLedger();
     const first = await evenly(importing, { "a.csv": file(...rows) });
-    expect(first).toBe("Flat: 6 new entries, 0 known from before\nFlat is a new group\n");
+    expect(first).toBe("Flat: 6 new entries, 0 already imported\nFlat is a new group\n");
     const balances = await evenly(["balances", "--data", "flat"]);
     const saved = [heading, ...rows.toReversed(), november]
       .map((line) => line.replaceAll(/^(\d{4})-(\d\d)-(\d\d)/g, "$3.$2.$1").replaceAll(".00", ""))
       .join("\r\n");
     const again = await evenly(importing, { "a.csv": saved.replace("Ann Rao", "ann  rao") });
-    expect(again).toBe("Flat: 1 new entry, 6 known from before\n");
+    expect(again).toBe("Flat: 1 new entry, 6 already imported\n");
     expect(await evenly(importing, { "a.csv": file(...rows, november) })).toMatch(/^Flat: 0 new/);
     const after = await evenly(["balances", "--data", "flat"]);
     expect(balances).toMatch(/Ann Rao +40\.00 EUR/);
@@ -68,7 +68,7 @@ describe("a file that is imported again", () => {
     });
     await evenly(["apply", "e.json", "--data", "flat"], { "e.json": events });
     expect(await evenly(importing, { "a.csv": file(...euros, november) })).toBe(
-      "Flat: 1 new entry, 5 known from before\n",
+      "Flat: 1 new entry, 5 already imported\n",
     );
   });
 
@@ -86,13 +86,13 @@ describe("a file that is imported again", () => {
     await evenly(importing, { "a.csv": file(...rows) });
     const changed = { "a.csv": file(...rows.slice(1), rows[0]?.replace("120.00", "150.00") ?? "") };
     expect(await evenly(importing, changed)).toBe(
-      `Flat: 1 new entry, 5 known from before
-no longer in the file: 2026-10-01 Dinner, with wine, 120.00 EUR (still counts; --drop-missing takes it back)
+      `Flat: 1 new entry, 5 already imported
+no longer in the file: 2026-10-01 Dinner, with wine, 120.00 EUR (still counted; pass --drop-missing to reverse it)
 `,
     );
     expect(await evenly([...importing, "--drop-missing"], changed)).toContain("(taken back)");
     expect(await evenly([...importing, "--drop-missing"], changed)).toBe(
-      "Flat: 0 new entries, 6 known from before\n",
+      "Flat: 0 new entries, 6 already imported\n",
     );
     expect(await evenly(["balances", "--data", "flat"])).toMatch(/Ann Rao +40\.00 EUR/);
   });
@@ -102,13 +102,13 @@ no longer in the file: 2026-10-01 Dinner, with wine, 120.00 EUR (still counts; -
     await evenly(importing, { "a.csv": file(...rows) });
     const short = { "a.csv": file(...rows).replace("Ann Rao", "Ann R.") };
     expect(await evenly(importing, short)).toContain(
-      '"Ann R." may be Ann Rao, who is in Flat: say --as "Ann R.=Ann Rao", or --as "Ann R.=Ann R." for somebody new',
+      '"Ann R." may be Ann Rao, a member of Flat: pass --as "Ann R.=Ann Rao", or --as "Ann R.=Ann R." to add a new member',
     );
     expect(await evenly([...importing, "--as", "Ann R.=Ann Rao"], short)).toBe(
-      "Flat: 0 new entries, 6 known from before\n",
+      "Flat: 0 new entries, 6 already imported\n",
     );
     expect(await evenly([...importing, "--as", "Dan=Ann Rao"], short)).toContain(
-      '--as speaks of "Dan", who is not in the file',
+      '--as refers to "Dan", who is not in the file',
     );
     const other = { "a.csv": file(november).replace("Cal", "Dan") };
     expect(await evenly(importing, other)).toContain("Dan is new in Flat\n");
@@ -121,13 +121,15 @@ test.each(splitwiseExports)("%s: twice is once", async (_name, text, lines) => {
   expect(await evenly(importing, { "a.csv": text })).toContain(`Flat: ${count}, 0 known`);
   const balances = await evenly(["balances", "--data", "flat"]);
   const again = await evenly(importing, { "a.csv": text });
-  expect(again).toBe(`Flat: 0 new entries, ${lines.length} known from before\n`);
+  expect(again).toBe(`Flat: 0 new entries, ${lines.length} already imported\n`);
   expect(await evenly(["balances", "--data", "flat"])).toBe(balances);
 });
 
 describe("the lines of the documents", () => {
   const lines = [
-    ...readFileSync("ledger/README.md", "utf8").matchAll(/^npx --no -- evenly (import .+)$/gm),
+    ...readFileSync("docs/evenly/import-export.md", "utf8").matchAll(
+      /^npx --no -- evenly (import .+)$/gm,
+    ),
   ];
 
   test("import next month's export again", async () => {
@@ -139,8 +141,8 @@ describe("the lines of the documents", () => {
       said.push(await evenly(line.split(" "), files));
     }
     expect(said).toEqual([
-      "Flat: 6 new entries, 0 known from before\nFlat is a new group\n",
-      "Flat: 1 new entry, 6 known from before\n",
+      "Flat: 6 new entries, 0 already imported\nFlat is a new group\n",
+      "Flat: 1 new entry, 6 already imported\n",
     ]);
   });
 });

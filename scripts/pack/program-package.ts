@@ -30,7 +30,9 @@ const contents = {
     folder: "ledger",
     kept: ["@electric-sql/pglite"],
     example: "content/demos/ledger/kyoto",
-    readme: ["ledger/PACKAGE.md"],
+    readme: ["quick-start", "everyday-use", "import-export", "library", "limitations"].map(
+      (page) => `docs/evenly/${page}.md`,
+    ),
   },
 } as const satisfies Record<Program, unknown>;
 

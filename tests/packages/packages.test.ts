@@ -53,7 +53,8 @@ describe.each(programs)("%s, installed from its package into an empty folder", (
 
   test("does what its README shows", () => {
     const readme = readFileSync(path.join(home(), "README.md"), "utf8");
-    const script = /```sh\n([\s\S]*?)```/.exec(readme)?.[1] ?? "exit 9";
+    // The block that uses the package's own example. Others may write to the user's data directory.
+    const script = /```sh\n(cd node_modules\/[\s\S]*?)```/.exec(readme)?.[1] ?? "exit 9";
     const said = nodes().map((node) => {
       const { status, stdout, stderr } = spawnSync("sh", ["-e", "-c", script], {
         cwd: folder,
@@ -70,7 +71,10 @@ describe.each(programs)("%s, installed from its package into an empty folder", (
   });
 
   // The example that imports the package itself.
-  const manual = readFileSync(`${program === "yichus" ? "solver" : "ledger"}/PACKAGE.md`, "utf8");
+  const manual = readFileSync(
+    program === "yichus" ? "solver/PACKAGE.md" : "docs/evenly/library.md",
+    "utf8",
+  );
   const example = [...manual.matchAll(/```ts\n([\s\S]*?)```/g)]
     .map(([, text = ""]) => text)
     .find((text) => text.includes(`from "${program}"`));

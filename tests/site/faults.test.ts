@@ -73,7 +73,7 @@ const slips = [
   ],
   [
     "an excerpt that is gone",
-    '<Excerpt file="ledger/README.md" from="no such line" to="x" />',
+    '<Excerpt file="docs/evenly/verification.md" from="no such line" to="x" />',
     'no line contains "no such line"',
   ],
   ["a number typed by hand", "All 34 lines cancel out.", "the number 34 is typed into the text"],
