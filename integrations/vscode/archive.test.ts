@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { tmpdir } from "node:os";
 import path from "node:path";
@@ -44,6 +44,12 @@ test("the archive contains every file that the extension's manifest names", () =
     ...grammars.map((it) => it.path),
   ];
   for (const file of named) expect(packed).toContain(path.join(root, "extension", file));
+});
+
+test("the extension's README is the editor manual, without relative links", () => {
+  const readme = readFileSync(path.join(root, "extension", "README.md"), "utf8");
+  expect(readme).toMatch(/^# Bosatsu in your editor\n/);
+  expect(readme).not.toMatch(/\]\((?!https?:|#)/);
 });
 
 test("the packed extension starts its server through vscode-languageclient, shows diagnostics and renames", async () => {

@@ -2,6 +2,8 @@ import { readFile } from "node:fs/promises";
 import path from "node:path";
 import { build } from "esbuild";
 import { strToU8, zipSync } from "fflate";
+import { repositoryUrl } from "../../scripts/pack/npm-package.ts";
+import { assembleReadme } from "../../scripts/pack/readme.ts";
 import { inRoot } from "../../scripts/paths.ts";
 import { bosatsuTokens } from "../../site/highlight/bosatsu-tokens.ts";
 import { textMateOf } from "../../site/highlight/textmate.ts";
@@ -15,7 +17,7 @@ export async function packExtension(): Promise<Uint8Array> {
   const { peerDependencies: _, private: __, ...manifest } = self;
   const files: readonly Entry[] = [
     { path: "package.json", text: `${JSON.stringify(manifest, null, 2)}\n` },
-    { path: "README.md", text: await text("README.md") },
+    { path: "README.md", text: await readme() },
     { path: "LICENSE.txt", text: await readFile(inRoot("LICENSE"), "utf8") },
     { path: "language-configuration.json", text: await text("language-configuration.json") },
     { path: "bosatsu.tmLanguage.json", text: JSON.stringify(textMateOf(bosatsuTokens)) },
@@ -26,6 +28,12 @@ export async function packExtension(): Promise<Uint8Array> {
   const entries = vsixEntries(self, files).map((it) => [it.path, strToU8(it.text)] as const);
   // The oldest time that a zip archive can hold: the same bytes on each build.
   return zipSync(Object.fromEntries(entries), { mtime: "1980-01-01T00:00:00" });
+}
+
+async function readme(): Promise<string> {
+  const file = "docs/bosatsu/editors.md";
+  const page = { file, text: await readFile(inRoot(file), "utf8") };
+  return assembleReadme(self.displayName, [page], repositoryUrl());
 }
 
 async function bundle(entry: string, format: "cjs" | "esm"): Promise<string> {
@@ -47,6 +55,6 @@ async function bundle(entry: string, format: "cjs" | "esm"): Promise<string> {
         : {},
   });
   const [file] = outputFiles;
-  if (file === undefined) throw new Error(`nothing was made of ${entry}`);
+  if (file === undefined) throw new Error(`esbuild produced no output for ${entry}`);
   return file.text;
 }

@@ -85,7 +85,7 @@ export function repositoryFields(workspace: string): object {
   };
 }
 
-function repositoryUrl(): string | undefined {
+export function repositoryUrl(): string | undefined {
   return repositoryIn(process.env)?.replace(/(?:\.git)?\/*$/, "");
 }
 
