@@ -8,10 +8,10 @@ import self from "./package.json" with { type: "json" };
 
 const usage = `npm run vscode
 
-Makes build/packages/bosatsu-VERSION.vsix, an extension for VS Code with the language server inside.
+Builds build/packages/bosatsu-VERSION.vsix, a VS Code extension that includes the language server.
 Install it with: code --install-extension build/packages/bosatsu-${self.version}.vsix
 
-Exit status: 0 made; anything else, not.`;
+Exit codes: 0 on success, non-zero on failure.`;
 
 const { values } = readArguments("vscode", {
   options: { help: { type: "boolean", short: "h", default: false } },

@@ -59,7 +59,7 @@ const rows: readonly (readonly [string, (files: Files) => Files, string])[] = [
   [
     "a syntax error",
     (files) => edited(files, handlers, "pure(True)", "pure(True"),
-    "ledger_handlers.bosatsu:21:3: ParseFailure Expected `,` or `)`, but found `else`, inside the arguments that began at 20:9.",
+    "ledger_handlers.bosatsu:21:3: ParseFailure Expected `,` or `)`, but found `else`, in the arguments starting at 20:9.",
   ],
   [
     "no specification",
@@ -258,25 +258,25 @@ describe("batches that are refused whole", () => {
       "a wrong type",
       '"source": "A"',
       '"source": 7',
-      "batch-sample.json: at /0/input/source: expected a string, found a whole number.",
+      "batch-sample.json: at /0/input/source: expected a string, found an integer.",
     ],
     [
       "half a unit",
       '"30"',
       "1.5",
-      "batch-sample.json: at /0/input/amount: expected a whole number or its decimal digits as a string, found a number that is not whole.",
+      "batch-sample.json: at /0/input/amount: expected an integer, as a number or a decimal string, found a non-integer number.",
     ],
     [
       "null",
       '"30"',
       "null",
-      "batch-sample.json: at /0/input/amount: expected a whole number or its decimal digits as a string, found null.",
+      "batch-sample.json: at /0/input/amount: expected an integer, as a number or a decimal string, found null.",
     ],
     [
       "words",
       '"30"',
       '"12abc"',
-      'batch-sample.json: at /0/input/amount: expected a whole number or its decimal digits as a string, found "12abc".',
+      'batch-sample.json: at /0/input/amount: expected an integer, as a number or a decimal string, found "12abc".',
     ],
     ["no id", '"id": "t1", ', "", "batch-sample.json: at /0/id: the operation has no id."],
   ];

@@ -353,7 +353,7 @@ describe("replay", () => {
 describe("what does not fit", () => {
   test.each([
     [lost, "a: decrement 1", 'at /operations/0/operation: there is no handler "decrement"'],
-    [lost, "a: increment x", "at /operations/0/input: expected a whole number"],
+    [lost, "a: increment x", "at /operations/0/input: expected an integer"],
     [lost, "a: increment 1, a: increment 1", 'at /operations/1/id: the id "a" is already used'],
     [`${counter}export increment\n`, "a: increment 1", "No package exports properties"],
     [
@@ -387,7 +387,7 @@ export (increment, properties)
 
   test.each([
     [{ initial: { x: "1" } }, 'at /initial/x: there is no cell "x"'],
-    [{ initial: { n: true } }, "at /initial/n: expected a whole number"],
+    [{ initial: { n: true } }, "at /initial/n: expected an integer"],
     [{ properties: ["none"] }, 'at /properties/0: there is no property "none"'],
     [
       { steps: [] },

@@ -101,7 +101,7 @@ export function rename(
     (use) => use.path === place?.path && use.region.start === place.region.start,
   );
   if (place === undefined || defined === undefined) {
-    return { ok: false, why: "There is no name here that is defined in this project." };
+    return { ok: false, why: "Only names defined in this project can be renamed." };
   }
   const old = defined.text;
   if (!/^[A-Za-z]\w*$/.test(old) || !/^[A-Za-z]\w*$/.test(name)) {
@@ -111,8 +111,8 @@ export function rename(
     };
   }
   if (isUpper(old) !== isUpper(name)) {
-    const case_ = isUpper(old) ? "capital" : "small";
-    return { ok: false, why: `\`${old}\` needs a name that begins with a ${case_} letter.` };
+    const case_ = isUpper(old) ? "an uppercase" : "a lowercase";
+    return { ok: false, why: `\`${old}\` needs a name that starts with ${case_} letter.` };
   }
   // An alias from `import … as` keeps its name.
   const edits = uses.filter(({ text }) => text === old).map((use) => ({ ...use, text: name }));

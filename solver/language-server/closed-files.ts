@@ -35,7 +35,7 @@ export function readClosedFiles(
     if (seen.has(real) || project.isLibraryCopy(file) || files.kind(file) !== "file") continue;
     seen.add(real);
     if (project.closed.size >= projectFilesMax) {
-      return `The workspace has more than ${projectFilesMax} Bosatsu files, and the rest are ignored. Open a smaller folder.`;
+      return `The workspace has more than ${projectFilesMax} Bosatsu files, and the rest are ignored. Open a smaller workspace folder.`;
     }
     const read = files.read(file);
     if (read.ok) project.closed.set(file, createDocument(read.text, null));

@@ -20,7 +20,7 @@ export function renameInProject(
   const definition = definitionIn(programOf(project, at.path), at.path, at.offset);
   const text = definition && textOf(project, definition.path);
   if (definition === undefined || text === undefined || project.isLibraryCopy(definition.path)) {
-    return { ok: false, why: "There is no name here that is defined in this project." };
+    return { ok: false, why: "Only names defined in this project can be renamed." };
   }
   const { start, end } = definition.region;
   const edits: Edit[] = [];

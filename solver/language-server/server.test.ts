@@ -141,7 +141,7 @@ test("a name is changed in three files at once, and not into one that is taken",
   await expect(taken).rejects.toThrow(/Cannot rename/);
   await expect(
     editor.sendRequest("textDocument/rename", { ...request, newName: "transfer" }),
-  ).rejects.toThrow(/capital letter/);
+  ).rejects.toThrow(/uppercase letter/);
   const renamed = (await editor.sendRequest("textDocument/rename", {
     ...request,
     newName: "Payment",

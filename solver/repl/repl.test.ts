@@ -11,5 +11,5 @@ test("lines from a pipe are answered, faults on standard error", () => {
     encoding: "utf8",
   });
   expect({ stdout, status }).toEqual({ stdout: "42: Int\nInt\n", status: 0 });
-  expect(stderr).toContain("There is no `nope` in scope here.");
+  expect(stderr).toContain("Cannot find name `nope`.");
 });

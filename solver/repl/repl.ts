@@ -8,7 +8,7 @@ import { historyFile, readHistory, writeHistory } from "./history.ts";
 const historyMax = 1000;
 
 const welcome = `Type an expression to evaluate it, or a definition to keep it: x = 1, def f(n): n.add(x), from P import y.
-:type EXPRESSION shows a type, :forget drops your definitions, :quit or Ctrl-D ends.
+:type EXPRESSION shows a type, :forget drops your definitions, :quit or Ctrl-D exits.
 `;
 
 /** Runs the REPL. Expressions are evaluated in the scope of the last source given. */

@@ -67,7 +67,7 @@ test("a malformed batch: exit 2, its place, and no result", async () => {
   const { status, stderr } = await yichus(...line);
   expect(status).toBe(2);
   expect(stderr).toBe(
-    "batch-sample.json: at /1/input/amount: expected a whole number or its decimal digits as a string, found a number that is not whole.\n",
+    "batch-sample.json: at /1/input/amount: expected an integer, as a number or a decimal string, found a non-integer number.\n",
   );
   expect(existsSync(join(folder, "admission.json"))).toBe(false);
 });

@@ -25,7 +25,7 @@ test("an error: status 2, its place on standard error", async () => {
   const { out, error, status } = await run(folder, "@/a.bosatsu");
   expect({ out, status }).toEqual({ out: "", status: 2 });
   expect(error).toBe(`@/a.bosatsu:3:5: VarNotInScope
-There is no \`nope\` in scope here.
+Cannot find name \`nope\`.
 
   3 | x = nope
     |     ^^^^
@@ -69,7 +69,7 @@ test("json: one object on standard output", async () => {
         line: 3,
         column: 5,
         region: { start: 23, end: 27 },
-        message: "There is no `nope` in scope here.",
+        message: "Cannot find name `nope`.",
         hint: null,
       },
     ],

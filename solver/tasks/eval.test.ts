@@ -57,10 +57,10 @@ test.for([
     "Shop has no value sum. Its values are `total`, `twice`, `traced`, `huge`, `action` and `last`.",
   ],
   [["Yichus/IO"], "Yichus/IO has no values."],
-  [["Shop::twice", "--format", "json"], "The value: JSON cannot hold a value of a function."],
+  [["Shop::twice", "--format", "json"], "The value: cannot represent a function in JSON."],
   [
     ["Shop::huge"],
-    "Shop::huge: a number, text or list became too large: Maximum BigInt size exceeded.",
+    "Shop::huge: a number, string or list became too large: Maximum BigInt size exceeded.",
   ],
 ] as const)("%s: %s", async ([words, error]) => {
   expect(await run(shop, ...words)).toEqual({ out: "", error: `${error}\n`, status: 2 });

@@ -180,7 +180,7 @@ test = Assertion(ask(1), "asked")
     inner: 2 passed
 1 package, 3 passed
 `,
-    error: "Hostless: there is no host here for Hostless::ask.\n",
+    error: "Hostless: no implementation is available for the external Hostless::ask.\n",
     status: 2,
   });
 });

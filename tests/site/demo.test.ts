@@ -222,7 +222,7 @@ describe("the editor", () => {
     await page.keyboard.press("F2");
     await bench().locator(".question input").fill("transfer");
     await page.keyboard.press("Enter");
-    await bench().getByText("needs a name that begins with a capital letter").waitFor();
+    await bench().getByText("needs a name that starts with an uppercase letter").waitFor();
     await page.keyboard.press("Enter");
     await page.keyboard.press("F2");
     await bench().locator(".question input").fill("Payment");

@@ -111,7 +111,7 @@ test.each([
     'two columns, the key and its balance; found "account", "owner", "balance"',
   ],
   ['account,balance\nA,"5\n', "state: row 2: unclosed quote"],
-  ['{"A": 1.5}', "state: at /A: expected a whole number"],
+  ['{"A": 1.5}', "state: at /A: expected an integer"],
   ['{"A": 1', "state:1:8: expected"],
   ["[1]", "state: at /0: "],
 ])("%j is refused with its place", async (text, sentence) => {

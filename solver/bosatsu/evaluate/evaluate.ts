@@ -109,7 +109,8 @@ type Entry = Global & { readonly cell?: Cell };
 
 function refuseMissing(packages: readonly CheckedPackage[], externals: Externals): void {
   const missing = missingExternals(packages, externals);
-  if (missing.length > 0) throw new Error(`the host supplies no ${missing.join(", ")}`);
+  if (missing.length > 0)
+    throw new Error(`no implementation is available for the external ${missing.join(", ")}`);
 }
 
 /** Returns the declared externals that the host does not supply, as `Package::name`. */
@@ -253,7 +254,7 @@ function limiter(meter: Meter | undefined): Limits {
   };
   const asThrown = (thrown: unknown): unknown => {
     if (running > 1 || !isStackOverflow(thrown)) return asLimit(thrown);
-    const message = "an expression, or what a host does, is nested too deeply";
+    const message = "an expression or an external function call is nested too deeply";
     return new EvaluationLimit(message, { cause: thrown });
   };
   return {

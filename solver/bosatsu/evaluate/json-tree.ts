@@ -35,5 +35,5 @@ export function kindOf(json: JsonTree): string {
   if (json instanceof Map) return "an object";
   if (typeof json === "string") return "a string";
   if (typeof json === "boolean") return String(json);
-  return typeof json === "bigint" ? "a whole number" : "a number that is not whole";
+  return typeof json === "bigint" ? "an integer" : "a non-integer number";
 }

@@ -16,7 +16,7 @@ export function isStackOverflow(thrown: unknown): boolean {
  */
 export function asLimit(thrown: unknown): unknown {
   if (!(thrown instanceof RangeError) || isStackOverflow(thrown)) return thrown;
-  return new EvaluationLimit(`a number, text or list became too large: ${thrown.message}`, {
+  return new EvaluationLimit(`a number, string or list became too large: ${thrown.message}`, {
     cause: thrown,
   });
 }

@@ -55,7 +55,7 @@ test("a Test below a ProgTest is a fault: it would never be run", () => {
   expect(tested(body)).toEqual({
     tag: "fault",
     package: "Tested",
-    message: "the Test t would not be run, since it stands below the ProgTest p",
+    message: "the Test t would not run, because it is defined after the ProgTest p",
   });
 });
 
@@ -68,7 +68,7 @@ external def pure[err, res](result: res) -> Prog[err, res]
 external def raise_error[any, err, res](error: any) -> Prog[err, res]
 struct ProgTest(test_fn: List[String] -> forall err. Prog[err, Test])`;
   expect(messages(tested('p = ProgTest(_ -> raise_error("no"))', prog))).toEqual([
-    "-Tested::p ended with an error that nothing caught",
+    "-Tested::p failed with an uncaught error",
   ]);
 });
 

@@ -42,7 +42,7 @@ export function testPackage(
   const needed = neededBy(packages, name);
   const missing = missingExternals(needed, host.externals);
   if (missing.length > 0) {
-    const message = `there is no host here for ${missing.join(", ")}`;
+    const message = `no implementation is available for the external ${missing.join(", ")}`;
     return { tag: "fault", package: name, message };
   }
   try {
@@ -69,7 +69,7 @@ function findEntry({ resolved, valueTypes }: CheckedPackage): Entry {
   if (last === undefined || program === undefined || last === program) {
     return last ?? { tag: "none" };
   }
-  const message = `the Test ${last.value} would not be run, since it stands below the ProgTest ${program.value}`;
+  const message = `the Test ${last.value} would not run, because it is defined after the ProgTest ${program.value}`;
   return { tag: "fault", message };
 }
 
@@ -92,5 +92,5 @@ function testValue(
   const program = evaluation.call(asFn(fieldOf(dataOf(value), 1)), emptyList);
   const outcome = runProg(program, prog, evaluation.call);
   if (outcome.ok) return outcome.value;
-  return [0, false, `${packageName}::${entry} ended with an error that nothing caught`];
+  return [0, false, `${packageName}::${entry} failed with an uncaught error`];
 }

@@ -27,7 +27,7 @@ export function predefExternals(trace: (line: string) => void): Externals {
 }
 
 function todo(): never {
-  throw new EvaluationLimit("a `todo` stands where a value is needed");
+  throw new EvaluationLimit("evaluation reached a `todo`");
 }
 
 const intValues: Readonly<Record<string, Fn>> = {

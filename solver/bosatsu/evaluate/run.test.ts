@@ -10,7 +10,9 @@ describe("externals", () => {
   test("a missing one is named before anything runs", () => {
     const body = "external def f(n: Int) -> Int\n\nexternal g: Int\n\nv = f(g)";
     const externals = hosted({ g: { tag: "plain", value: 1 } });
-    expect(() => run(body, { externals })).toThrow("the host supplies no Test/Run::f");
+    expect(() => run(body, { externals })).toThrow(
+      "no implementation is available for the external Test/Run::f",
+    );
   });
 
   test("a located one learns where it is mentioned, once a mention", () => {

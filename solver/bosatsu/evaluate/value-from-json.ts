@@ -83,7 +83,7 @@ function report(at: At, code: JsonProblem["code"], message: string): void {
 
 function noForm(at: At, shape: Shape): undefined {
   const name = "name" in shape ? shape.name : "a function";
-  report(at, "no JSON form", `JSON cannot hold a value of ${name}`);
+  report(at, "no JSON form", `cannot represent ${name} in JSON`);
 }
 
 /** Decodes a JSON integer, or its decimal digits as a string. */
@@ -92,7 +92,7 @@ function decodeInt(json: JsonTree, at: At): Value | undefined {
   if (typeof json === "string" && /^-?(?:0|[1-9][0-9]*)$/.test(json)) {
     return fromBigInt(BigInt(json));
   }
-  return wrong(at, "a whole number or its decimal digits as a string", json);
+  return wrong(at, "an integer, as a number or a decimal string", json);
 }
 
 const specialFloats: ReadonlyMap<JsonTree, number> = new Map([
@@ -148,7 +148,7 @@ function decodeOption(json: JsonTree, item: Type, at: At): Value | undefined {
     return value === undefined ? undefined : some(value);
   }
   if (!isTreeArray(json) || json.length > 1) {
-    return wrong(at, "an array of none or one, since an Option lies in an Option here", json);
+    return wrong(at, "an array of zero or one items, for a nested Option", json);
   }
   const [only] = json;
   if (only === undefined) return none;
@@ -169,7 +169,7 @@ function decodeDict(
   const entries: [string, Value][] = [];
   for (const [name, item] of json) {
     const place = inside(at, name);
-    const value = isText(name) ? decode(item, held, place) : wrong(place, "a key of text", name);
+    const value = isText(name) ? decode(item, held, place) : wrong(place, "a string key", name);
     if (value !== undefined) entries.push([name, value]);
   }
   return entries.length === json.size ? at.types.dictOf(entries) : undefined;

@@ -163,17 +163,17 @@ describe("forms", () => {
       problem: {
         code: "no JSON form",
         pointer: "/0/1",
-        message: "JSON cannot hold a value of a function",
+        message: "cannot represent a function in JSON",
       },
     });
   });
 });
 
-const digits = "a whole number or its decimal digits as a string";
+const digits = "an integer, as a number or a decimal string";
 
 describe("problems", () => {
   test.for([
-    ["int", "1.5", `wrong type : expected ${digits}, found a number that is not whole`],
+    ["int", "1.5", `wrong type : expected ${digits}, found a non-integer number`],
     ["int", '"01"', `wrong type : expected ${digits}, found "01"`],
     ["int", '"+1"', `wrong type : expected ${digits}, found "+1"`],
     ["int", "null", `wrong type : expected ${digits}, found null`],
@@ -183,7 +183,7 @@ describe("problems", () => {
     [
       "nested",
       "null",
-      "wrong type : expected an array of none or one, since an Option lies in an Option here, found null",
+      "wrong type : expected an array of zero or one items, for a nested Option, found null",
     ],
     [
       "shape",
@@ -210,13 +210,13 @@ describe("problems", () => {
     [
       "transfer",
       '{"source":1,"target":"B","amount":true}',
-      `wrong type /source: expected a string, found a whole number; wrong type /amount: expected ${digits}, found true`,
+      `wrong type /source: expected a string, found an integer; wrong type /amount: expected ${digits}, found true`,
     ],
     ["dict", "[]", "wrong type : expected an object, found an array"],
     ["dict", '{"k":null}', `wrong type /k: expected ${digits}, found null`],
     ["by_int", "{}", "no JSON form : a Dict is read from JSON only when its keys are Strings"],
-    ["function", "1", "no JSON form : JSON cannot hold a value of a function"],
-    ["any", '{"value":1}', "no JSON form /value: JSON cannot hold a value of b"],
+    ["function", "1", "no JSON form : cannot represent a function in JSON"],
+    ["any", '{"value":1}', "no JSON form /value: cannot represent b in JSON"],
   ] as const)("%s from %s: %s", ([name, json, problems]) => {
     expect(decoded(name, tree(json))).toBe(problems);
   });

@@ -55,7 +55,11 @@ type Pieces = readonly (string | Part)[];
 
 function noForm({ pointer }: Part, shape: Shape): JsonProblem {
   const name = "name" in shape ? shape.name : "a function";
-  return { code: "no JSON form", pointer, message: `JSON cannot hold a value of ${name}` };
+  return {
+    code: "no JSON form",
+    pointer,
+    message: `cannot represent ${name} in JSON`,
+  };
 }
 
 function encode(part: Part, shape: Shape, types: Types): Pieces | undefined {

@@ -36,7 +36,7 @@ test("a fault is told by its place in the expression", () => {
 
 test("a name that several packages export is left to choose", () => {
   const asked = ask([], "map(Some(1), x -> x)");
-  expect(asked.ok ? "" : asked.faults.join()).toMatch(/export it: import the one that you mean/);
+  expect(asked.ok ? "" : asked.faults.join()).toMatch(/export it\. Import it from one of them/);
 });
 
 test("a fault of a source is told by its own place", () => {

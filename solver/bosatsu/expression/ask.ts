@@ -111,6 +111,6 @@ function renderErrors(
     if (problem.code !== "VarNotInScope") return message;
     const exporters = exportersOf(problem.name, packages);
     if (exporters.length < 2) return message;
-    return `${message}\n${listed(exporters)} export it: import the one that you mean.\n`;
+    return `${message}\n${listed(exporters)} export it. Import it from one of them.\n`;
   });
 }

@@ -21,7 +21,8 @@ export function evaluateExpression(
   const needed = neededBy(packages, owner);
   const externals = libraryExternals(trace);
   const missing = missingExternals(needed, externals);
-  if (missing.length > 0) return { fault: `There is no host here for ${missing.join(", ")}.\n` };
+  if (missing.length > 0)
+    return { fault: `No implementation is available for the external ${missing.join(", ")}.\n` };
   try {
     const evaluation = evaluate(needed, externals);
     const value = valueText(evaluation.value(owner, name), type, valueTypes(packages, evaluation));

@@ -46,7 +46,7 @@ test.each([
     ["", "", "expression:1:1: VarNotInScope"],
   ],
   ["a function has no text", ["x -> x"], [expect.stringContaining("forall a. a -> a")]],
-  ["an unknown word", [":help"], ["There are :type EXPRESSION, :forget and :quit."]],
+  ["an unknown word", [":help"], ["Unknown command. Use :type EXPRESSION, :forget or :quit."]],
 ])("%s", (_, lines, answers) => {
   expect(talk(...lines)).toEqual(answers);
 });

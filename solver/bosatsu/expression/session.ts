@@ -29,7 +29,7 @@ export function answerLine(session: Session, line: string, trace: (line: string)
   if (input.trim() === ":forget") return { session: { sources: [], begun: "" } };
   const [, typed] = /^:type\s+([\s\S]+)$/.exec(input.trim()) ?? [];
   if (typed === undefined && input.startsWith(":")) {
-    return { session: done, fault: "There are :type EXPRESSION, :forget and :quit.\n" };
+    return { session: done, fault: "Unknown command. Use :type EXPRESSION, :forget or :quit.\n" };
   }
   // A line that opens a block goes on until an empty one.
   if (line.trim() !== "" && (begun !== "" || /[:([{=]$|->$|\\$/.test(line.trimEnd()))) {

@@ -81,22 +81,22 @@ function refuseGluedKeyword(cursor: Cursor): void {
   if (line === null) return;
   fail(cursor, `a space after \`${word}\``, {
     at: cursor.at + word.length,
-    hint: `Directly before a \`(\` the word \`${word}\` would be the name of a function.`,
+    hint: `Without a space before \`(\`, \`${word}\` is parsed as a function name.`,
   });
 }
 
 function atomHint(cursor: Cursor): string | undefined {
   const { text, at } = cursor;
   if (/^-[a-zA-Z(`]/.test(text.slice(at, at + 2))) {
-    return "Only a number can begin with a minus. Subtract with a function, such as `0.sub(x)`.";
+    return "Unary minus applies only to number literals. Use `0.sub(x)` to negate a value.";
   }
   if (startsWith(cursor, "else") || startsWith(cursor, "elif")) {
-    return "It belongs at the start of a line, at the indent of its `if`.";
+    return "It must start a line, at the same indentation as its `if`.";
   }
   if (startsWith(cursor, "def") && isSpace(text[at + 3])) {
-    return "A `def` stands in a block, on a line of its own. Here write `x -> ...`, or parentheses around the block.";
+    return "A `def` must start its own line in a block. Use a lambda (`x -> ...`), or wrap the block in parentheses.";
   }
-  if (startsWith(cursor, "_")) return "`_` stands in patterns only: an expression has no holes.";
+  if (startsWith(cursor, "_")) return "`_` is allowed only in patterns, not in expressions.";
   return standsAlone(text, at, "->")
     ? "A function without parameters is `() -> value`."
     : undefined;

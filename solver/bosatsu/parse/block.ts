@@ -81,7 +81,7 @@ function moveToNextStatement(cursor: Cursor, indent: string, blamed: number): vo
 }
 
 function failWithoutValue(cursor: Cursor, at: number): never {
-  return fail(cursor, "an expression after this, at the same indent", {
+  return fail(cursor, "an expression after this, at the same indentation", {
     at,
     found: "the end of the block",
     hint: "A block ends with an expression, which is its value.",
@@ -116,7 +116,7 @@ export function readDef(cursor: Cursor, indent: string): Def {
     const groups = readGroups(cursor);
     const result = readResult(cursor);
     skipSpaces(cursor);
-    expect(cursor, ":", "A `:` stands between the head of a `def` and its body.");
+    expect(cursor, ":", "Add `:` between the signature of a `def` and its body.");
     const body = readBlock(cursor, plainMode(indent), "the body of the `def`");
     return { name, typeParameters, groups, result, body, region: regionFrom(cursor, start) };
   });
@@ -127,7 +127,7 @@ function readGroups(cursor: Cursor): readonly (readonly Pattern[])[] {
   const groups: (readonly Pattern[])[] = [];
   if (!startsWith(cursor, "(")) {
     fail(cursor, "`(` and the parameters", {
-      hint: "A `def` has parameters, if only `()`. A value without any is `name = value`.",
+      hint: "A `def` needs a parameter list, even an empty `()`. To define a value, write `name = value`.",
     });
   }
   while (startsWith(cursor, "(")) {

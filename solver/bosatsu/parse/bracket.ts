@@ -198,7 +198,7 @@ export function readRecord(cursor: Cursor, mode: Mode, name: Name): Expression {
 function refuseDots(cursor: Cursor): void {
   if (!startsWith(cursor, "...")) return;
   fail(cursor, "the name of a field, or `..` and a record", {
-    hint: "`...` leaves fields out of a pattern. To copy them from a record, write `..record`.",
+    hint: "`...` omits fields in a pattern. To copy fields from a record, write `..record`.",
   });
 }
 
@@ -207,7 +207,7 @@ function readBase(cursor: Cursor, mode: Mode): Expression {
   const base = cursor.rules.expression(cursor, headMode(mode.indent));
   skipBlank(cursor);
   if (take(cursor, ",")) skipBlank(cursor);
-  expect(cursor, "}", "What is copied comes last: `Name { field: value, ..record }`.");
+  expect(cursor, "}", "The base record comes last: `Name { field: value, ..record }`.");
   return base;
 }
 

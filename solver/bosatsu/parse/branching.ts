@@ -63,7 +63,7 @@ function readCondition(cursor: Cursor, mode: Mode, word: string): Condition {
 /** Parses the `:` that ends the head of a construct. */
 function readColon(cursor: Cursor, word: string): void {
   skipSpaces(cursor);
-  const hint = `A \`:\` stands between \`${word}\` and what belongs to it.`;
+  const hint = `Add \`:\` before the body of the \`${word}\`.`;
   expect(cursor, ":", plainHintAt(cursor.text, cursor.at) ?? hint);
 }
 
@@ -81,13 +81,13 @@ function moveToAlternative(
     return fail(cursor, "`else` after this `if`", {
       at: start,
       found: "none",
-      hint: "An `if` is an expression: it has a value in every case, so it ends with `else:`.",
+      hint: "An `if` is an expression, so it requires an `else:` branch.",
     });
   }
   if (!fits(line.indent)) {
-    fail(cursor, "`elif` and `else` at the indent of their `if`", {
+    fail(cursor, "`elif` and `else` at the same indentation as their `if`", {
       at: line.at,
-      found: "another indent",
+      found: "different indentation",
     });
   }
   moveToLine(cursor, line, line.indent);
@@ -144,7 +144,7 @@ function readBranch(cursor: Cursor, mode: Mode): Branch {
     const pattern = readMatchPattern(cursor);
     const guard = readGuard(cursor, mode);
     skipSpaces(cursor);
-    expect(cursor, ":", "A `:` stands between the pattern of a `case` and its value.");
+    expect(cursor, ":", "Add `:` between the pattern of a `case` and its value.");
     const body = readBlock(cursor, plainMode(mode.indent), "the value for this `case`");
     return { pattern, guard, body, region: regionFrom(cursor, start) };
   });

@@ -97,9 +97,9 @@ export function insideOpenEnded<Product>(
 
 function enclose<Product>(cursor: Cursor, construct: Construct, read: () => Product): Product {
   if (cursor.open.length >= nestingMax) {
-    fail(cursor, `at most ${nestingMax} constructs inside one another`, {
+    fail(cursor, `at most ${nestingMax} levels of nesting`, {
       found: "one more",
-      hint: "Give the inner parts names of their own and use the names here.",
+      hint: "Extract the inner parts into named bindings.",
     });
   }
   cursor.open.push(construct);
@@ -174,7 +174,7 @@ function quoteHint(cursor: Cursor, at: number): string | undefined {
   if (longString === undefined || longString.end > at) return undefined;
   if (text.slice(longString.end, at).includes("\n")) return undefined;
   const { line, column } = positionAt(text, longString.start);
-  return `The string that began at ${line}:${column} ends on this line. Is its closing quote missing up there?`;
+  return `The string starting at ${line}:${column} ends on this line. Is its closing quote missing on an earlier line?`;
 }
 
 export function startsWith(cursor: Cursor, token: string): boolean {

@@ -59,7 +59,7 @@ function readTernary(cursor: Cursor, mode: Mode, then: Expression, start: number
   if (!spacesThenKeyword(cursor, "if")) return then;
   skipSpaces(cursor);
   if (mode.ternary === "refused") {
-    fail(cursor, "parentheses around the conditional inside another one", {
+    fail(cursor, "parentheses around the nested conditional", {
       hint: "Write `a if (b if c else d) else e`, or `a if c else (b if d else e)`.",
     });
   }
@@ -77,7 +77,8 @@ function readTernary(cursor: Cursor, mode: Mode, then: Expression, start: number
 
 function failWithoutElse(cursor: Cursor): never {
   skipSpaces(cursor);
-  const hint = "A conditional has a value in both cases: `a if condition else b`, on one line.";
+  const hint =
+    "A conditional expression requires both branches on one line: `a if condition else b`.";
   if (take(cursor, "else")) return fail(cursor, "a space and a value after `else`", { hint });
   return fail(cursor, "`else` on the same line", { hint });
 }
@@ -233,7 +234,7 @@ function readMethod(cursor: Cursor, mode: Mode, receiver: Expression, start: num
   const fn = startsWith(cursor, "(") ? readFunction(cursor, mode) : readMethodName(cursor);
   if (!startsWith(cursor, "(")) {
     fail(cursor, "`(` and the other arguments", {
-      hint: "`a.f()` is the call `f(a)`. There is no access to fields by a dot: take them with a pattern, such as `Point(x, _) = point`.",
+      hint: "`a.f()` is the call `f(a)`. Bosatsu has no field access syntax. Use a pattern, such as `Point(x, _) = point`.",
     });
   }
   const args = [receiver, ...readArguments(cursor, mode)];
@@ -251,7 +252,7 @@ function readMethodName(cursor: Cursor): Expression {
   const name = isKeywordAt(cursor.text, cursor.at) ? undefined : takeValueName(cursor);
   if (name !== undefined) return { tag: "name", name: name.text, region: name.region };
   return fail(cursor, "the name of a function", {
-    hint: "Only names with a small letter can be called by a dot; `a.(F)(b)` takes any expression.",
+    hint: "Method syntax requires a lowercase name. For any other expression, write `a.(F)(b)`.",
   });
 }
 

@@ -20,7 +20,7 @@ const habits: readonly Habit[] = [
   {
     before: /^[ \t]*$/,
     here: /^(?:\/\/|\/\*|--)/,
-    hint: "A comment begins with `#` and has a line of its own.",
+    hint: "A comment starts with `#` on its own line.",
   },
   {
     before: /(?:^|\s)(?:let|val|var|const)\s+$/,
@@ -30,13 +30,13 @@ const habits: readonly Habit[] = [
   { before: /\S\s*$/, here: /^\\ *\w+ *(?:->|=>|:|\.)/, hint: lambda },
   {
     before: /(?:^|\s)return\s+$/,
-    hint: "A block gives back its last expression: leave `return` out.",
+    hint: "A block returns its last expression. Remove `return`.",
   },
   {
     before: /^\s*(?:try|except|finally)\s*:\s*$/,
-    hint: "Nothing can be thrown or caught: what may fail gives back an `Option`, or an enum of your own.",
+    hint: "Bosatsu has no exceptions. Return an `Option` or your own enum.",
   },
-  { before: /\?.*:[ \t]*$/, hint: "A choice is written `a if condition else b`." },
+  { before: /\?.*:[ \t]*$/, hint: "A conditional expression is written `a if condition else b`." },
   { before: /(?:^|\W)not[ \t]+$/, hint: "`not` is a function: `not(a)`." },
   {
     before: /^\s*for[ \t]+$/,
@@ -44,46 +44,46 @@ const habits: readonly Habit[] = [
   },
   {
     before: /^\s*while[ \t]+$/,
-    hint: "There is no `while`. Write a `def` that calls itself: take a parameter apart with `loop`, and call it with a smaller one.",
+    hint: "There is no `while`. Write a recursive `def` that matches on a parameter with `loop` and calls itself with a smaller value.",
   },
   {
     before: /(?:^|\s)switch[ \t]+$/,
-    hint: "Write `match value:`, and below it a line `case pattern: value` for each branch.",
+    hint: "Write `match value:`, followed by a `case pattern: value` line for each branch.",
   },
   {
     before: /(?:^|[\s(,[])new[ \t]+$/,
-    hint: "A value is made by a call of its constructor alone: `Point(1, 2)`.",
+    hint: "Call the constructor directly: `Point(1, 2)`.",
   },
   { before: /^(?:class|interface|trait|record|data)[ \t]+$/, hint: typeDeclaration },
   { before: /^$/, here: /^case (?:class|object)\b/, hint: typeDeclaration },
   {
     before: /^struct[ \t]+\w+[ \t]*$/,
     here: /^\{/,
-    hint: "Fields stand in parentheses: `struct Point(x: Int, y: Int)`.",
+    hint: "Declare fields in parentheses: `struct Point(x: Int, y: Int)`.",
   },
   {
     before: /\b[A-Z]\w*\((?:[^()]*,)?[ \t]*[a-z]\w*:[ \t]*$/,
     here: /^[^A-Z]/,
-    hint: "Fields by their names stand in braces: `Point { x: 1, y: 2 }`.",
+    hint: "Named fields go in braces: `Point { x: 1, y: 2 }`.",
   },
   {
     before: /^[ \t]*def .*\)[ \t]*:[ \t]*$/,
     here: /^[A-Z][\w[\], ]*=/,
-    hint: "The type of a result stands after `->`: `def f(x: Int) -> Int: x`.",
+    hint: "The return type follows `->`: `def f(x: Int) -> Int: x`.",
   },
   {
     before: /(?::|->)[ \t]*[A-Z]\w*$/,
     here: /^</,
-    hint: "The parts of a type stand in brackets: `List[Int]`.",
+    hint: "Type arguments go in square brackets: `List[Int]`.",
   },
   {
     before: /(?::|->)[ \t]*[A-Z]\w*<[^>]*>[ \t]*$/,
-    hint: "The parts of a type stand in brackets: `List[Int]`.",
+    hint: "Type arguments go in square brackets: `List[Int]`.",
   },
   {
     before: /\S[ \t]+$/,
     here: /^is\b/,
-    hint: "To ask what a value is, write `value matches None`, with any pattern.",
+    hint: "To test a value against a pattern, use `matches`: `value matches None`.",
   },
   {
     before: /\S[ \t]+$/,

@@ -71,8 +71,8 @@ function readImportItem(cursor: Cursor): ImportItem {
 
 /** Parses the name after `as`, which must begin in the same case as the original. */
 function readLocalName(cursor: Cursor, upper: boolean): Name {
-  if (upper) return expectUpperName(cursor, "a name with a capital letter");
-  return takeValueName(cursor) ?? fail(cursor, "a name with a small letter");
+  if (upper) return expectUpperName(cursor, "a name that starts with an uppercase letter");
+  return takeValueName(cursor) ?? fail(cursor, "a name that starts with a lowercase letter");
 }
 
 export function exportAhead(cursor: Cursor): boolean {
@@ -115,7 +115,7 @@ export function exposesAhead(cursor: Cursor): boolean {
 /** Parses `exposes Shop/Money`, or `exposes ()` for none. */
 export function readExposes(cursor: Cursor): Exposes {
   const start = cursor.at;
-  return inside(cursor, "the exposes", () => {
+  return inside(cursor, "the `exposes` line", () => {
     takeWord(cursor, "exposes");
     const packages = readLineItems(cursor, exposed, expectPackageName);
     const region = regionFrom(cursor, start);

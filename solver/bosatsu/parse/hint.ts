@@ -7,18 +7,18 @@ export function sureHintAt(text: string, at: number): string | undefined {
   const before = lineBefore(text, at);
   const here = text.slice(at, at + 40);
   if (here.startsWith("#") && before.trim() !== "") {
-    return "A comment needs a line of its own: move it above this line.";
+    return "A comment must be on its own line. Move it above this line.";
   }
   if (/^if\b/.test(here) && /\belse\s*$/.test(before)) {
-    return "Write `elif` in place of `else if`.";
+    return "Write `elif` instead of `else if`.";
   }
   if (/\bimport\b/.test(before) && here.startsWith("()")) {
-    return "Constructors are imported by their own names: `from Bosatsu/Json import Json, JInt, render_Json`. Only an export writes `Json()`.";
+    return "Import constructors by name: `from Bosatsu/Json import Json, JInt, render_Json`. `Json()` is valid only in an export.";
   }
   if (/^[\u201C\u201D\u2018\u2019]/.test(here)) {
-    return "Strings stand between straight quotes, `\"` or `'`.";
+    return "Strings use straight quotes, `\"` or `'`.";
   }
-  if (here.startsWith(";")) return "A statement ends with its line: remove the semicolon.";
+  if (here.startsWith(";")) return "A statement ends at the end of the line. Remove the semicolon.";
   if (/^_[a-zA-Z0-9]/.test(here)) {
     return "A name begins with a letter. `_` alone is the pattern that matches anything.";
   }
@@ -30,7 +30,7 @@ export function plainHintAt(text: string, at: number): string | undefined {
   const before = lineBefore(text, at);
   const here = text.slice(at, at + 20);
   if (here.startsWith("=") && /^\w+[ \t]*$/.test(before) && afterOperator(text, at)) {
-    return "The line above ends with an operator, so this line goes on with it.";
+    return "The previous line ends with an operator, so this line continues it.";
   }
   const table = before.trim() === "" ? atLineStart : withinLine;
   return table.find((row) => row.here.test(here) && (row.before?.test(before) ?? true))?.hint;
@@ -41,61 +41,61 @@ type Likely = { readonly here: RegExp; readonly before?: RegExp; readonly hint: 
 const atLineStart: readonly Likely[] = [
   {
     here: /^\.[a-z`(]/,
-    hint: "A method chain goes on over a line end only after `\\` at the end of the line above.",
+    hint: "To continue a method chain, end the previous line with `\\`.",
   },
   {
     here: /^[-/%*+<>!$&^|?~.=]+\s/,
-    hint: "An operator stands at the end of a line, not at the start of the next one.",
+    hint: "Put the operator at the end of the previous line.",
   },
   {
     here: /^matches\b/,
-    hint: "To take a value apart, write `match`; `matches` stands between a value and a pattern.",
+    hint: "To branch on a value, use `match`. `matches` is a test: `value matches pattern`.",
   },
   {
     here: /^case\b/,
-    hint: "The `case` lines of one `match` stand at the same indent, deeper than the `match`.",
+    hint: "Indent all `case` lines equally, and deeper than their `match`.",
   },
 ];
 
 const withinLine: readonly Likely[] = [
   {
     here: /^=(?![-/%*+<>!$&^|?~.=])/,
-    hint: "`=` names a value at the start of a statement. To compare, use a function such as `eq_Int`, or `matches`. There are no named arguments and no defaults for parameters.",
+    hint: "`=` binds a name at the start of a statement. To compare, use `matches` or a function such as `eq_Int`. Functions have no named or default arguments.",
   },
   {
     here: /^match\b/,
     before: /[a-zA-Z0-9_)\]}"'`][ \t]+$/,
-    hint: "To ask whether a value fits a pattern, write `matches`.",
+    hint: "To test a value against a pattern, use `matches`.",
   },
   {
     here: /^matches\b/,
     before: /[a-zA-Z0-9_)\]}"'`][ \t]+$/,
-    hint: "A pattern stands after `matches`, on the same line.",
+    hint: "The pattern must follow `matches` on the same line.",
   },
   {
     here: /^matches\b/,
-    hint: "To take a value apart, write `match`; `matches` stands between a value and a pattern.",
+    hint: "To branch on a value, use `match`. `matches` is a test: `value matches pattern`.",
   },
-  { here: /^[0-9]/, before: /(?:^|\D)0$/, hint: "A whole number does not begin with a zero." },
-  { here: /^(?:if|else)\(/, hint: "A space stands on each side of `if` and of `else`." },
+  { here: /^[0-9]/, before: /(?:^|\D)0$/, hint: "An integer literal cannot have a leading zero." },
+  { here: /^(?:if|else)\(/, hint: "Put a space on each side of `if` and `else`." },
   {
     here: /^\.[0-9]/,
-    hint: "The parts of a value are taken with a pattern: `(first, second) = pair`.",
+    hint: "Destructure the value with a pattern: `(first, second) = pair`.",
   },
   {
     here: /^\(/,
     before: /[ \t]$/,
-    hint: "No space may stand between a function and its `(`.",
+    hint: "Remove the space between the function and `(`.",
   },
   {
     here: /^\[/,
     before: /[\w)\]}]$/,
-    hint: "There is no indexing with brackets. Take a list apart with `match`: `[first, *rest]`. A `Dict` has `get_key`, and `Bosatsu/Collection/Array` has `get_Array`.",
+    hint: "There is no index syntax. Match a list with `[first, *rest]`, use `get_key` on a `Dict`, or use `get_Array` from `Bosatsu/Collection/Array`.",
   },
   {
     here: /^["']/,
     before: /(?:^|[^\w])[fsbr]$/,
-    hint: `A text needs no letter before it: values stand in it as \`\${name}\`, characters as \`$.{name}\`.`,
+    hint: `Strings take no prefix. Interpolate a string as \`\${name}\` and a character as \`$.{name}\`.`,
   },
   {
     here: /^(?:and|or)\b/,
@@ -105,18 +105,18 @@ const withinLine: readonly Likely[] = [
   { here: /^!/, hint: "`not` is a function: `not(a)`." },
   {
     here: /^else\b/,
-    hint: "`else` begins a line of its own after an `if` with a `:`. On one line it is `a if condition else b`.",
+    hint: "After `if condition:`, `else` must start a new line. The one-line form is `a if condition else b`.",
   },
   {
     here: /^/,
     before: /(?:^|\s)case\s+$/,
-    hint: "A `case` stands below a `match`, deeper than it, at the indent of its other cases.",
+    hint: "A `case` must be inside a `match`, at the same indentation as the other cases.",
   },
   {
     here: /^(?:[0-9"']|[a-zA-Z_]\w*[ \t]*(?:\n|$))/,
     before:
       /^(?!external\b).*(?:^|[\s(,[])(?!(?:else|elif|if|in|for|case|def|match|matches|recur|loop)\b)[a-zA-Z_]\w*[ \t]+$/,
-    hint: "A call has its arguments in parentheses: `f(x)`.",
+    hint: "Function arguments go in parentheses: `f(x)`.",
   },
 ];
 

@@ -73,7 +73,7 @@ function unclosedHint(cursor: Cursor, close: string): string | undefined {
   const newStatement = bracket.start < lineStart && /[a-zA-Z_]/.test(text.charAt(lineStart));
   if (newStatement || at === text.length) {
     const { line, column } = positionAt(text, bracket.start);
-    return `Is the \`${close}\` missing that closes what began at ${line}:${column}?`;
+    return `Is the closing \`${close}\` missing for the bracket at ${line}:${column}?`;
   }
   return /\s[\w"'([{`]$/.test(text.slice(at - 1, at + 1)) ? "Is a comma missing?" : undefined;
 }

@@ -59,9 +59,9 @@ export function expectLineEnd(cursor: Cursor): void {
 export function moveToLine(cursor: Cursor, line: CodeLine, indent: string): void {
   const stray = line.comments.find((comment) => !comment.indent.startsWith(indent));
   if (stray !== undefined) {
-    fail(cursor, "the indent of the block around this comment", {
+    fail(cursor, "this comment at the indentation of its block", {
       at: stray.at,
-      found: "a comment further left",
+      found: "less indentation",
       hint: "Indent the comment like the lines of the block.",
     });
   }
@@ -95,7 +95,9 @@ export function readOpened<Product>(
 function shallowFound(cursor: Cursor, line: CodeLine, indent: string): string {
   const word = /^[_a-zA-Z0-9]+/.exec(cursor.text.slice(line.at, lineEnd(cursor.text, line.at)));
   const what = word === null ? "a line" : `\`${word[0]}\``;
-  return line.indent === indent ? `${what} at the same indent` : `${what} at another indent`;
+  return line.indent === indent
+    ? `${what} at the same indentation`
+    : `${what} at a different indentation`;
 }
 
 export function isDeeper(indent: string, outer: string): boolean {
@@ -113,10 +115,10 @@ export function refuseMixedIndent(
   const name = (it: string | undefined): string => (it === "\t" ? "a tab" : "a space");
   let same = 0;
   while (line.indent[same] === indent[same]) same += 1;
-  fail(cursor, `the white space of the lines above, ${name(indent[same])}`, {
+  fail(cursor, `the same whitespace as the lines above, ${name(indent[same])}`, {
     at: line.at - line.indent.length + same,
     found: name(line.indent[same]),
-    hint: "Indents are compared as text: a tab never equals spaces. Use one of them throughout.",
+    hint: "A tab never equals spaces in indentation. Use one or the other consistently.",
   });
 }
 
@@ -149,23 +151,23 @@ function refuseMoreLines(cursor: Cursor, indent: string): void {
   if (line.indent === indent) {
     fail(cursor, "the end of the block", {
       at: line.at,
-      hint: "A block has one value, its last expression. Give the one above a name, or use `_ = ...`.",
+      hint: "Only the last line of a block can be a bare expression. Bind the previous one to a name, or use `_ = ...`.",
     });
   }
   failIndent(cursor, line);
 }
 
 export function failIndent(cursor: Cursor, line: CodeLine): never {
-  return fail(cursor, "the indent of the lines above", {
+  return fail(cursor, "the same indentation as the lines above", {
     at: line.at,
-    found: "a deeper one",
+    found: "more indentation",
     hint:
       plainHintAt(cursor.text, line.at) ??
-      "Only a line that ends with `:`, `=`, `<-`, `->` or an open bracket has deeper lines below it.",
+      "An indented block can follow only `:`, `=`, `<-`, `->` or an opening bracket.",
   });
 }
 
 /** Fails because a top-level statement is indented. */
 export function failStatementIndent(cursor: Cursor, line: CodeLine): never {
-  return fail(cursor, "a statement at the left edge", { at: line.at, found: "an indented line" });
+  return fail(cursor, "a top-level statement", { at: line.at, found: "an indented line" });
 }

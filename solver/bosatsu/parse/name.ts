@@ -94,8 +94,8 @@ function caseHint(cursor: Cursor, wanted: "lower" | "upper"): string | undefined
   if (word === undefined) return undefined;
   const [first, rest] = [word.charAt(0), word.slice(1)];
   return wanted === "lower"
-    ? `Values, fields and type variables begin with a small letter: \`${first.toLowerCase()}${rest}\`.`
-    : `Types, constructors and packages begin with a capital letter: \`${first.toUpperCase()}${rest}\`.`;
+    ? `Values, fields and type variables start with a lowercase letter: \`${first.toLowerCase()}${rest}\`.`
+    : `Types, constructors and packages start with an uppercase letter: \`${first.toUpperCase()}${rest}\`.`;
 }
 
 /** Parses a name such as `Shop/Ledger`. */

@@ -71,7 +71,7 @@ function readNamed(cursor: Cursor): Pattern {
     const follows = as > cursor.at && cursor.text.startsWith("as", as);
     if (!follows || !isSpace(cursor.text[as + 2])) return pattern;
     cursor.at = afterSpaces(cursor.text, as + 2);
-    const name = expectValueName(cursor, "the name for what this pattern matches");
+    const name = expectValueName(cursor, "a name to bind this pattern to");
     pattern = { tag: "as", pattern, name, region: regionFrom(cursor, start) };
   }
 }
@@ -183,13 +183,13 @@ function readPartial<Item>(
     skipBlank(cursor);
     if (startsWith(cursor, close)) {
       fail(cursor, "a pattern or `...`", {
-        hint: "Write a constructor without arguments alone, without brackets.",
+        hint: "Write a constructor that has no arguments without parentheses or braces.",
       });
     }
     while (!startsWith(cursor, close)) {
       if (take(cursor, "...")) {
         skipBlank(cursor);
-        expect(cursor, close, "`...` stands for all that remains: nothing may follow it.");
+        expect(cursor, close, "`...` matches all remaining fields and must come last.");
         return { items, rest: true };
       }
       items.push(readItem(cursor));

@@ -287,18 +287,25 @@ function float(it: number): string {
 // Expressions
 
 /** How tight a form must be to stand without parentheses. */
-type Place = "any" | "plain" | "operand" | "matched" | "annotatable" | "applied";
+type SyntaxPosition = "any" | "plain" | "operand" | "matched" | "annotatable" | "applied";
 
-const places: readonly Place[] = ["any", "plain", "operand", "matched", "annotatable", "applied"];
+const places: readonly SyntaxPosition[] = [
+  "any",
+  "plain",
+  "operand",
+  "matched",
+  "annotatable",
+  "applied",
+];
 
-function value(it: Expression, indent: string, place: Place): string {
+function value(it: Expression, indent: string, place: SyntaxPosition): string {
   const loose = places.indexOf(placeOf(it)) < places.indexOf(place);
   if (it.tag !== "block" && !loose) return written(it, indent);
   const inner = `${indent}   `;
   return it.tag === "block" ? `(\n${inner}${statements(it, inner)}\n)` : `(${written(it, indent)})`;
 }
 
-function placeOf(it: Expression): Place {
+function placeOf(it: Expression): SyntaxPosition {
   switch (it.tag) {
     case "lambda":
     case "if":

@@ -47,7 +47,7 @@ function readTopBinding(cursor: Cursor): Statement {
   if (operator === "<-") {
     fail(cursor, "a statement", {
       found: "a binding with `<-`",
-      hint: "`<-` hands the rest of a block to a function; at the left edge there is no rest. Use `=`.",
+      hint: "`<-` passes the rest of a block to a function, so it is not allowed at the top level. Use `=`.",
     });
   }
   return failStatement(cursor);
@@ -67,7 +67,7 @@ function failStatement(cursor: Cursor): never {
   if (standsAlone(cursor.text, end, "=")) {
     fail(cursor, "a statement", {
       at: end,
-      hint: "On the left of `=` stands a pattern. A function is `def name(x): ...` or `name = x -> ...`.",
+      hint: "The left side of `=` must be a pattern. Define a function with `def name(x): ...` or `name = x -> ...`.",
     });
   }
   if (end < lineEnd(cursor.text, end)) fail(cursor, "the end of the line", { at: end });
@@ -84,17 +84,17 @@ function wordHint(word: string, cursor: Cursor): string | undefined {
     case "from":
     case "export":
     case "exposes":
-      return "The head of a file comes first, in this order: `package`, every `from`, `export`, `exposes`.";
+      return "The file header comes first, in this order: `package`, `from` imports, `export`, `exposes`.";
     case "import":
       return "Imports are written `from Some/Package import name`.";
     case "case":
     case "elif":
     case "else":
-      return `A \`${word}\` belongs to a construct above: indent it as its neighbours are.`;
+      return `\`${word}\` continues an earlier construct. Indent it to match.`;
     case "external":
     case "type":
       return startsWith(cursor, "type")
-        ? "An alias is `type Name = Type`, with a capital letter."
+        ? "A type alias is written `type Name = Type`, with an uppercase name."
         : undefined;
     default:
       return undefined;

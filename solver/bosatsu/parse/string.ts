@@ -70,7 +70,7 @@ function unterminated(cursor: Cursor, start: number, quote: string): never {
   return fail(cursor, `the closing \`${quote}\` of this string`, {
     at: start,
     found: "the end of the file",
-    hint: "From here on the whole file is text.",
+    hint: "The string is unterminated, so it includes the rest of the file.",
   });
 }
 
@@ -101,7 +101,7 @@ export function readCharLiteral(cursor: Cursor): string {
   return fail(cursor, "exactly one character between the quotes", {
     at: start,
     found: value === "" ? "none" : "more",
-    hint: "Without the dot it is a String, of any length.",
+    hint: "Remove the dot to write a `String` of any length.",
   });
 }
 
@@ -147,9 +147,9 @@ function readNumericEscape(cursor: Cursor): string {
   const codePoint =
     octal === undefined ? Number.parseInt(hex ?? "", 16) : Number.parseInt(octal, 8);
   if (whole === undefined || codePoint > 0x10ffff) {
-    return fail(cursor, "an escape that a string knows", {
+    return fail(cursor, "a valid escape sequence", {
       found: `\`${cursor.text.slice(cursor.at, cursor.at + 2)}\``,
-      hint: "They are `\\n`, `\\t`, `\\\\`, `\\\"`, `\\'`, `\\$`, `\\a`, `\\b`, `\\f`, `\\r`, `\\v`, `\\oNN`, `\\xNN`, `\\uNNNN` and `\\UNNNNNNNN` up to 10FFFF.",
+      hint: "Valid escapes are `\\n`, `\\t`, `\\\\`, `\\\"`, `\\'`, `\\$`, `\\a`, `\\b`, `\\f`, `\\r`, `\\v`, `\\oNN`, `\\xNN`, `\\uNNNN` and `\\UNNNNNNNN` up to 10FFFF.",
     });
   }
   cursor.at += whole.length;

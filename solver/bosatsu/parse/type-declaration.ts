@@ -27,7 +27,7 @@ const fieldBrackets: Brackets = {
   close: ")",
   construct: "the fields",
   required: "a field",
-  emptyHint: "Leave out the parentheses if there are no fields.",
+  emptyHint: "Omit the parentheses if there are no fields.",
 };
 
 /** Parses a `struct`, starting at the keyword. */
@@ -71,7 +71,7 @@ export function readEnum(cursor: Cursor): Statement {
     const name = expectUpperName(cursor, "the name of the type");
     const typeParameters = readDeclaredParameters(cursor);
     skipSpaces(cursor);
-    expect(cursor, ":", "A `:` stands between the name of an `enum` and its variants.");
+    expect(cursor, ":", "Add `:` between the name of an `enum` and its variants.");
     const variants = readOpened(cursor, plainMode(""), "a variant", (mode) =>
       readVariants(cursor, mode),
     );
@@ -169,7 +169,7 @@ function readExternalDef(cursor: Cursor, start: number): Statement {
   const typeStart = cursor.at;
   const { items } = readItems(cursor, parameterBrackets, readTyped);
   skipSpaces(cursor);
-  expect(cursor, "->", "The result type of an external function must be written.");
+  expect(cursor, "->", "An external function requires a return type.");
   skipBlank(cursor);
   const result = readType(cursor);
   const params = items.map((item) => item.type);

@@ -181,7 +181,7 @@ function readKind(cursor: Cursor): Kind {
     const arrow = readKindArrow(cursor, sign ?? "invariant", kind);
     if (arrow === undefined && sign !== undefined) {
       return fail(cursor, "`->`", {
-        hint: "A variance belongs to the argument of an arrow, as in `+* -> *`.",
+        hint: "A variance applies only to the argument of a kind arrow, as in `+* -> *`.",
       });
     }
     return arrow ?? kind;

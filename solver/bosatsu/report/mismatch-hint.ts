@@ -16,13 +16,10 @@ export function mismatchHint(actual: Type, expected: Type, because: Because): st
 
 /** Hints by the names of the actual and the expected type. */
 const conversions: ReadonlyMap<string, string> = new Map([
-  ["Int String", "`int_to_String` makes text of a number."],
-  [
-    "String Int",
-    "`string_to_Int` reads a number and gives an `Option[Int]`, as the text may be no number.",
-  ],
-  ["Char String", "`char_to_String` makes text of a character; inside of a text it is `$.{c}`."],
-  ["Comparison Bool", "Ask which comparison it is: `... matches LT`."],
+  ["Int String", "Convert it with `int_to_String`."],
+  ["String Int", "Parse it with `string_to_Int`, which returns an `Option[Int]`."],
+  ["Char String", "Convert it with `char_to_String`, or interpolate it as `$.{c}`."],
+  ["Comparison Bool", "Test for a specific result: `... matches LT`."],
   [
     "Int Float64",
     "There is no automatic conversion of numbers. A literal such as `2.0` is a `Float64`.",
@@ -51,7 +48,7 @@ function optionHint(actual: Type, expected: Type, because: Because): string | un
   const given = itemOf("Option", actual);
   const wanted = itemOf("Option", expected);
   if (given !== undefined && wanted === undefined && looksAlike(given, expected)) {
-    return "It is optional: `match` it with `Some(x)` and `None`, and say what to do without a value.";
+    return "The value is an `Option`. Use `match` to handle `Some(x)` and `None`.";
   }
   if (!isPattern(because) && wanted !== undefined && looksAlike(actual, wanted)) {
     return "Wrap it with `Some(...)`.";
@@ -76,9 +73,7 @@ function callHint(actual: Type, expected: Type): string | undefined {
   const fn = asFunction(actual.tag === "forall" ? actual.body : actual);
   if (fn === undefined || asFunction(expected) !== undefined) return undefined;
   if (!looksAlike(fn.result, expected)) return undefined;
-  return `It is a function that gives one: call it with its ${
-    fn.params.length === 1 ? "argument" : `${fn.params.length} arguments`
-  }.`;
+  return `This function returns the expected type. Call it with its ${fn.params.length === 1 ? "argument" : `${fn.params.length} arguments`}.`;
 }
 
 /** Explains why a rigid type variable fits no other type. */
@@ -87,15 +82,15 @@ function variableHint(actual: Type, expected: Type): string | undefined {
   if (variable?.tag !== "skolem") return undefined;
   const meant = typeMeantBy(variable.name);
   if (meant !== undefined) {
-    return `\`${variable.name}\` begins with a small letter, so it stands for any type that the caller likes. Did you mean \`${meant}\`?`;
+    return `\`${variable.name}\` starts with a lowercase letter, so it is a type variable. Did you mean \`${meant}\`?`;
   }
   if (!variable.existential) {
-    return `\`${variable.name}\` stands for any type that the caller likes, so nothing may be assumed about it.`;
+    return `\`${variable.name}\` is a type variable: the caller can choose any type for it.`;
   }
   return "An existential type differs from every other type, including that of another value.";
 }
 
 function hintOf(because: Because): string | undefined {
   if (because.from !== "recursion") return undefined;
-  return "A def that calls itself at another type needs all parameter types and its result type written.";
+  return "Polymorphic recursion requires annotations on all parameters and on the return type.";
 }

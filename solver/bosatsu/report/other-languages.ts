@@ -32,7 +32,7 @@ const types: ReadonlyMap<string, string> = new Map([
 
 /** Builds the hint for an operator: what to write instead, and how to define it. */
 const sign = (written: string, instead: string, fn: string) =>
-  `Write ${instead}. Or give the sign a meaning here: \`operator ${written} = ${fn}\`.`;
+  `Write ${instead}. Or define the operator: \`operator ${written} = ${fn}\`.`;
 
 const compared = (written: string, pattern: string) =>
   sign(
@@ -48,7 +48,7 @@ const signs: ReadonlyMap<string, string> = new Map([
     "==",
     sign("==", "`eq_Int(a, b)`, `eq_String(a, b)` or the `eq_` function of another type", "eq_Int"),
   ],
-  ["!=", "Negate a comparison: `not(eq_Int(a, b))`, or `eq_String` for texts."],
+  ["!=", "Negate a comparison: `not(eq_Int(a, b))`, or `not(eq_String(a, b))` for strings."],
   ["<", compared("<", "LT")],
   [">", compared(">", "GT")],
   ["<=", compared("<=", "LT | EQ")],
@@ -57,18 +57,15 @@ const signs: ReadonlyMap<string, string> = new Map([
     "+",
     sign(
       "+",
-      `\`add(a, b)\`, for \`Float64\` \`addf(a, b)\`, and for texts \`"\${a}\${b}"\``,
+      `\`add(a, b)\` (\`addf(a, b)\` for \`Float64\`, \`"\${a}\${b}"\` for strings)`,
       "add",
     ),
   ],
-  ["-", sign("-", "`sub(a, b)`, for `Float64` `subf(a, b)`", "sub")],
-  ["*", sign("*", "`mul(a, b)`, for `Float64` `mulf(a, b)`", "mul")],
-  ["/", sign("/", "`div(a, b)`, which rounds down, for `Float64` `divf(a, b)`", "div")],
+  ["-", sign("-", "`sub(a, b)` (`subf(a, b)` for `Float64`)", "sub")],
+  ["*", sign("*", "`mul(a, b)` (`mulf(a, b)` for `Float64`)", "mul")],
+  ["/", sign("/", "`div(a, b)`, which rounds down (`divf(a, b)` for `Float64`)", "div")],
   ["%", sign("%", "`mod_Int(a, b)`", "mod_Int")],
-  [
-    "//",
-    "Whole numbers are divided by `div(a, b)`. A comment begins with `#` and has a line of its own.",
-  ],
+  ["//", "For integer division, use `div(a, b)`. A comment starts with `#` on its own line."],
   ["=>", "Write a function as `x -> value`."],
   ["+=", rebound("add")],
   ["-=", rebound("sub")],
@@ -76,7 +73,7 @@ const signs: ReadonlyMap<string, string> = new Map([
   ["||", "Write `or(a, b)`, which is an ordinary function."],
   [
     "++",
-    `Join lists with \`concat(a, b)\` or \`[*a, *b]\`, and texts in a text: \`"\${a}\${b}"\`.`,
+    `Concatenate lists with \`concat(a, b)\` or \`[*a, *b]\`, and strings with \`"\${a}\${b}"\`.`,
   ],
 ]);
 
@@ -84,16 +81,16 @@ const nothing = "There is no null: use an `Option`, with `None` and `Some(value)
 const printed =
   "A program prints through a `Prog`: `from Bosatsu/IO/Std import println`. To see a value, run `yichus eval`.";
 const raised =
-  "Nothing can be thrown. Give back an `Option` or an enum of your own; a `Prog` ends with `raise_error`.";
-const measured = "`length_List(xs)` counts a list, `length_String(s)` the characters of a text.";
+  "Bosatsu has no exceptions. Return an `Option` or your own enum. In a `Prog`, use `raise_error`.";
+const measured = "Use `length_List(xs)` for a list, or `length_String(s)` for a string.";
 
 const mapped =
   "`xs.map_List(f)` or `[f(x) for x in xs]` maps a list; for an `Option`, use `match`.";
-const folded = "`xs.foldl_List(0, add)` adds up a list, or makes another value of all its items.";
-const longer = "`[*xs, x]` is a list with one item more.";
-const spelled = `\`int_to_String(n)\` makes text of a number; inside of a text it is \`\${...}\`.`;
+const folded = "Use `foldl_List`. For example, `xs.foldl_List(0, add)` sums a list.";
+const longer = "Append an item with `[*xs, x]`.";
+const spelled = `Convert an integer with \`int_to_String(n)\`. Interpolate a string with \`\${...}\`.`;
 const chosen = "Compare the two: `a if cmp_Int(a, b) matches GT else b`.";
-const opened = "`match` it with `Some(x)` and `None`, and say what to do without a value.";
+const opened = "Use `match` to handle `Some(x)` and `None`.";
 
 const words: ReadonlyMap<string, string> = new Map([
   ["null", nothing],
@@ -123,17 +120,17 @@ const words: ReadonlyMap<string, string> = new Map([
   ["min", chosen],
   [
     "split",
-    '`partition_String(s, ",")` splits a text at the first comma, and gives an `Option` of both parts.',
+    '`partition_String(s, ",")` splits a string at the first comma and returns an `Option` of both parts.',
   ],
-  ["join", "`concat_String(texts)` makes one text of a list."],
+  ["join", "`concat_String(strings)` joins a list of strings."],
   ["unwrap", opened],
   ["getOrElse", opened],
   [
     "assert",
-    'A test is a value: `Assertion(condition, "what it shows")`, which `yichus test` looks at.',
+    'A test is a value, such as `Assertion(condition, "description")`. Run it with `yichus test`.',
   ],
-  ["pass", "A block is never empty: it ends with its value, such as `()`."],
-  ["int", "`string_to_Int(s)` reads a number and gives an `Option[Int]`."],
+  ["pass", "A block cannot be empty. End it with a value, such as `()`."],
+  ["int", "`string_to_Int(s)` parses an integer and returns an `Option[Int]`."],
   ["mod", "The remainder is `mod_Int(a, b)`."],
   ["times", "The product is `mul(a, b)`."],
 ]);

@@ -10,30 +10,30 @@ export const checkWords = {
   InvalidPattern: globWords,
   MatchesAlwaysTrue: () =>
     say(
-      "This pattern matches every value, so the answer is always True.",
-      "Leave the `matches` out, or ask for something that can fail.",
+      "This pattern matches every value, so the result is always `True`.",
+      "Remove the `matches`, or use a pattern that can fail.",
     ),
   UnreachableBranches: unreachableWords,
   UnusedLet: unusedWords,
   ShadowedBindingType: shadowWords,
   TodoUsage: () =>
     say(
-      "A `todo` stands for what is not written yet: it fits every type, but has no value.",
-      "Write what is meant to be here. Until then `--warn` lets the rest be checked and run.",
+      "`todo` is a placeholder: it has every type, but no value.",
+      "Replace it with an implementation. Until then, pass `--warn` to check and run the rest.",
     ),
   PrivateTypeEscape: ({ type, export: item }) =>
     say(
-      `The type \`${type}\` shows in the exported \`${item}\`, but is not exported itself.`,
-      `Export \`${type}\` too: without its constructors it stays opaque.`,
+      `The exported \`${item}\` uses the private type \`${type}\`.`,
+      `Export \`${type}\` too. It stays opaque unless you export its constructors.`,
     ),
   ExposesMismatch: exposesWords,
   UnusedImport: (problem) =>
     say(
-      `\`${problem.name}\` is imported from \`${problem.package}\` and never used.`,
+      `\`${problem.name}\` is imported from \`${problem.package}\` but never used.`,
       "Remove it from the import.",
     ),
   UnusedLets: ({ name }) =>
-    say(`Nothing exported, tested or evaluated needs \`${name}\`.`, "Remove it, or export it."),
+    say(`\`${name}\` is not used by any export, test or main value.`, "Remove it, or export it."),
 } satisfies Partial<Messages>;
 
 // Matches
@@ -43,12 +43,12 @@ function missingWords(problem: ProblemOf<"NonTotalMatch">): Words {
   const subject = subjects.get(origin) ?? "This pattern";
   if (undecided) {
     return say(
-      `${subject} is too complex to check that it covers every value.`,
-      "Add a last branch `case _:`, or take the value apart in two steps.",
+      `${subject} is too complex to check for exhaustiveness.`,
+      "Add a final `case _:` branch, or split the match in two.",
     );
   }
   const others = more ? ", among others" : "";
-  const message = `${subject} has to take every value, but nothing here takes ${listed(missing, "or")}${others}.`;
+  const message = `${subject} is not exhaustive: it does not cover ${listed(missing, "or")}${others}.`;
   return say(message, guarded ? guardHint : hintFor(origin));
 }
 
@@ -56,27 +56,27 @@ const subjects: ReadonlyMap<MatchOrigin, string> = new Map([
   ["match", "This `match`"],
   ["recur", "This `recur`"],
   ["loop", "This `loop`"],
-  ["bind", "The pattern of this binding"],
-  ["parameter", "The pattern of a parameter"],
-  ["for", "The pattern of a comprehension"],
-  ["update", "A record update"],
+  ["bind", "This binding pattern"],
+  ["parameter", "This parameter pattern"],
+  ["for", "This comprehension pattern"],
+  ["update", "This record update"],
 ]);
 
 const guardHint =
-  "A branch with a guard counts for nothing here, since its guard may be false: add a branch without one.";
+  "Branches with guards do not count toward exhaustiveness. Add a branch without a guard.";
 
 function hintFor(origin: MatchOrigin): string {
   if (origin === "match" || origin === "recur" || origin === "loop") {
-    return "Add the missing branches, or a last branch `case _:`.";
+    return "Add the missing branches, or a final `case _:` branch.";
   }
-  return "Use `match` where the value can be something else.";
+  return "Use `match` to handle the other cases.";
 }
 
 function globWords({ of, at }: ProblemOf<"InvalidPattern">, text: string): Words {
   const glob = of === "list" ? "`*`" : "`$" + "{}`";
   return say(
-    `Two ${glob} stand side by side in the ${of} pattern on ${lineOf(text, at)}, so where one ends and the other begins is arbitrary.`,
-    "Make them one, or put a fixed part between them.",
+    `The ${of} pattern on ${lineOf(text, at)} has two adjacent ${glob} wildcards, so the split between them is ambiguous.`,
+    "Merge them, or put a fixed part between them.",
   );
 }
 
@@ -85,9 +85,9 @@ function unreachableWords({ branches }: ProblemOf<"UnreachableBranches">): Words
   const [only] = branches;
   const message =
     only !== undefined && branches.length === 1
-      ? `Branch ${only.index + 1}, \`${only.pattern}\`, is never reached: the branches before it take all that it takes.`
-      : `The branches ${listed(patterns)} are never reached: those before them take all that they take.`;
-  return say(message, "Remove what is not needed, or move it up.");
+      ? `Branch ${only.index + 1}, \`${only.pattern}\`, is unreachable: earlier branches cover every value it matches.`
+      : `The branches ${listed(patterns)} are unreachable: earlier branches cover every value they match.`;
+  return say(message, "Remove unreachable branches, or move them earlier.");
 }
 
 // Exports and names
@@ -95,10 +95,10 @@ function unreachableWords({ branches }: ProblemOf<"UnreachableBranches">): Words
 function exposesWords({ declared, required, causes }: ProblemOf<"ExposesMismatch">): Words {
   const extra = declared.filter((name) => !required.includes(name));
   const missing = causes.map(
-    ({ package: name, exports }) => `types of \`${name}\` show in ${listed(exports)}`,
+    ({ package: name, exports }) => `types from \`${name}\` appear in ${listed(exports)}`,
   );
   const needless =
-    extra.length === 0 ? [] : [`no type of ${listed(extra, "or")} shows in what is exported`];
+    extra.length === 0 ? [] : [`no type from ${listed(extra, "or")} appears in the exports`];
   const line = required.length === 0 ? "()" : required.join(", ");
   const hint =
     required.length === 0 && missing.length === 0
@@ -111,15 +111,15 @@ function exposesWords({ declared, required, causes }: ProblemOf<"ExposesMismatch
 function unusedWords({ name, what }: ProblemOf<"UnusedLet">): Words {
   switch (what) {
     case "binding":
-      return say(`\`${name}\` is bound here and never used.`, "Remove it, or write `_` for it.");
+      return say(`\`${name}\` is bound but never used.`, "Remove it, or replace it with `_`.");
     case "def":
-      return say(`Nothing but \`${name}\` itself uses this def.`, "Remove it.");
+      return say(`The function \`${name}\` is never used outside its own body.`, "Remove it.");
     case "parameter":
-      return say(`The parameter \`${name}\` is never used.`, "Write `_` for it.");
+      return say(`The parameter \`${name}\` is never used.`, "Replace it with `_`.");
     case "pattern":
       return say(
-        `This pattern binds \`${name}\`, and nothing uses it.`,
-        "Write `_` for it, or `*_` if it is a list's rest.",
+        `The pattern variable \`${name}\` is never used.`,
+        "Replace it with `_`, or with `*_` for the rest of a list.",
       );
   }
 }
@@ -128,7 +128,7 @@ function shadowWords(problem: ProblemOf<"ShadowedBindingType">, text: string): W
   const { name, previous, current } = problem;
   const spell = typeSpeller([previous.type, current]);
   return say(
-    `\`${name}\` becomes ${quoted(spell(current))} here, but it is ${quoted(spell(previous.type))} since ${lineOf(text, previous.region)}, and within one function a name keeps its type.`,
-    "Give the new value a name of its own.",
+    `\`${name}\` is rebound with type ${quoted(spell(current))}, but has type ${quoted(spell(previous.type))} on ${lineOf(text, previous.region)}. Within a function, a name cannot change its type.`,
+    "Use a different name for the new value.",
   );
 }

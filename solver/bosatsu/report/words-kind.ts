@@ -11,13 +11,13 @@ import { type Messages, say } from "./words.ts";
 export const kindWords = {
   KindMismatch: (problem) =>
     say(
-      `A type of kind \`${kindText(problem.expected)}\` is needed here, but ${kinded(problem.type, problem.actual)}.`,
+      `Expected a type of kind \`${kindText(problem.expected)}\`, but ${kinded(problem.type, problem.actual)}.`,
       kindHint(problem),
     ),
   KindInvalidApply: ({ fn, argument, expected, actual }) => {
     const spell = typeSpeller([fn, argument]);
     return say(
-      `\`${spell(fn)}\` takes a type of kind \`${kindText(expected)}\`, but \`${spell(argument)}\` is of kind \`${kindText(actual)}\`.`,
+      `\`${spell(fn)}\` expects a type of kind \`${kindText(expected)}\`, but \`${spell(argument)}\` has kind \`${kindText(actual)}\`.`,
       kindHint({ type: argument, actual, expected }),
     );
   },
@@ -25,7 +25,7 @@ export const kindWords = {
   KindExpectedType: ({ type, kind }) => {
     const more = unapply(type).args.length > 0 ? "more " : "";
     return say(
-      `\`${typeText(type)}\` is not the type of a value: it needs ${counted(arity(kind), `${more}type argument`)}.`,
+      `\`${typeText(type)}\` is not a value type: it needs ${counted(arity(kind), `${more}type argument`)}.`,
       example(type, kind),
     );
   },
@@ -33,7 +33,7 @@ export const kindWords = {
 } satisfies Partial<Messages>;
 
 function kinded(type: Type, kind: Kind): string {
-  return `\`${typeText(type)}\` is of kind \`${kindText(kind)}\``;
+  return `\`${typeText(type)}\` has kind \`${kindText(kind)}\``;
 }
 
 function arity(kind: Kind): number {
@@ -51,27 +51,27 @@ type KindClash = { readonly type: Type; readonly actual: Kind; readonly expected
 function kindHint({ type, actual, expected }: KindClash): string | undefined {
   if (expected.tag === "star") return actual.tag === "arrow" ? example(type, actual) : undefined;
   if (actual.tag === "star") {
-    return "What is needed takes an argument itself, as `List` and `Option` do.";
+    return "Use a type constructor that takes an argument, such as `List` or `Option`.";
   }
   if (arity(actual) !== arity(expected)) return undefined;
-  return "A sign says how a type uses its argument: `+` gives it out, `-` takes it in, none does both.";
+  return "Check the variance: `+` is covariant, `-` is contravariant, and no sign is invariant.";
 }
 
 function declarationWords(name: string, fault: DeclarationFault): Words {
   switch (fault.reason) {
     case "self":
       return say(
-        `\`${name}\` mentions itself ${where(fault.variance)}, so a value of it could call itself without end.`,
-        "A type may stand inside of itself only where values come out of it, not as a parameter of a function in it.",
+        `\`${name}\` refers to itself ${where(fault.variance)}, which would allow unbounded recursion.`,
+        "A type can refer to itself only in covariant positions, not as a function parameter.",
       );
     case "variance":
       return say(
         `\`${name}\` uses its parameter \`${fault.param}\` as ${varianceWord(fault.needed)}, but declares it ${varianceWord(fault.declared)}.`,
-        `Without a kind, as in \`[${fault.param}]\`, the variance is found.`,
+        `Omit the kind, as in \`[${fault.param}]\`, to have the variance inferred.`,
       );
     case "kind":
       return say(
-        `\`${name}\` needs a type of kind \`${kindText(fault.expected)}\` in one place, but ${kinded(fault.type, fault.actual)}.`,
+        `\`${name}\` requires a type of kind \`${kindText(fault.expected)}\`, but ${kinded(fault.type, fault.actual)}.`,
         kindHint(fault),
       );
     case "shape":
@@ -80,9 +80,7 @@ function declarationWords(name: string, fault: DeclarationFault): Words {
         shapeHint(fault),
       );
     case "argument":
-      return say(
-        `In \`${name}\`, \`${typeText(fault.type)}\` is given more type arguments than it takes.`,
-      );
+      return say(`In \`${name}\`, \`${typeText(fault.type)}\` has too many type arguments.`);
     case "loop":
       return say(
         `In \`${name}\`, \`${typeText(fault.type)}\` would have to take itself as an argument.`,
@@ -97,9 +95,7 @@ function shapeHint(fault: KindClash): string | undefined {
 }
 
 function where(variance: Variance): string {
-  return variance === "contra"
-    ? "as what a function takes"
-    : "in a place that values both go into and come out of";
+  return variance === "contra" ? "in a contravariant position" : "in an invariant position";
 }
 
 function varianceWord(variance: Variance): string {

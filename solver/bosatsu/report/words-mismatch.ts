@@ -30,43 +30,43 @@ function text(because: Exclude<Because, { readonly from: "branch" }>, types: Tex
   const { actual, expected } = types;
   switch (because.from) {
     case "annotation":
-      return `This is ${actual}, but the type written for it is ${expected}.`;
+      return `Expected ${expected} because of the type annotation, but found ${actual}.`;
     case "argument":
-      return `${argumentName(because)} has to be ${expected}, but this is ${actual}.`;
+      return `${argumentName(because)} must have type ${expected}, but found ${actual}.`;
     case "form":
-      return `${formParts[because.part]} has to be ${expected}, but this is ${actual}.`;
+      return `${formParts[because.part]} must have type ${expected}, but found ${actual}.`;
     case "other-branch":
-      return `This branch is ${actual}, but the ones before it are ${expected}, and all must be of one type.`;
+      return `This branch has type ${actual}, but earlier branches have type ${expected}. All branches must have the same type.`;
     case "condition":
-      return `A condition has to be ${expected}, but this is ${actual}.`;
+      return `A condition must have type ${expected}, but found ${actual}.`;
     case "guard":
-      return `A guard has to be ${expected}, but this is ${actual}.`;
+      return `A guard must have type ${expected}, but found ${actual}.`;
     case "item":
-      return `Item ${because.index + 1} of this list has to be ${expected}, but this is ${actual}.`;
+      return `Item ${because.index + 1} of this list must have type ${expected}, but found ${actual}.`;
     case "splice":
-      return `What \`*\` puts into this list has to be ${expected}, but this is ${actual}.`;
+      return `A value spliced into this list with \`*\` must have type ${expected}, but found ${actual}.`;
     case "pattern":
-      return `This pattern is for ${actual}, but what it is compared with is ${expected}.`;
+      return `This pattern has type ${actual}, but the matched value has type ${expected}.`;
     case "pattern-annotation":
-      return `What is matched here is ${actual}, but the type written for it is ${expected}.`;
+      return `The matched value has type ${actual}, but the pattern is annotated as ${expected}.`;
     case "alternative":
-      return `${quoted(because.name)} is ${actual} in this alternative, but ${expected} in the first one.`;
+      return `${quoted(because.name)} has type ${actual} in this alternative, but ${expected} in the first.`;
     case "call":
-      return `This is called with ${counted(because.count, "argument")}, but it is not a function: it is ${actual}.`;
+      return `This value is called with ${counted(because.count, "argument")}, but its type ${actual} is not a function type.`;
     case "parameter":
-      return `${quoted(because.name)} is written as ${expected}, but what is passed for it here is ${actual}.`;
+      return `${quoted(because.name)} is annotated as ${expected}, but its argument has type ${actual}.`;
     case "recursion":
-      return `${quoted(because.name)} is ${actual}, but calls itself as ${expected}.`;
+      return `${quoted(because.name)} has type ${actual}, but its recursive call requires ${expected}.`;
   }
 }
 
 const formParts: Readonly<Record<FormPart, string>> = {
-  text: "What is put into a text",
-  character: "What `$.{...}` puts into a text",
+  text: "An interpolated value",
+  character: "A character interpolated with `$.{...}`",
   key: "A key of this dict",
   value: "A value of this dict",
-  source: "What a comprehension goes through",
-  element: "What this comprehension makes of an item",
+  source: "The source of a comprehension",
+  element: "An element of this comprehension",
 };
 
 function argumentName({ of, index, count }: Extract<Because, { readonly from: "argument" }>) {
@@ -79,26 +79,26 @@ function branchText(
   { actual, expected }: Texts,
 ): string {
   const whole = origin === "if" || origin === "if-matches" ? "if" : "match";
-  return `This branch is ${actual}, but the whole \`${whole}\` has to be ${expected}${reason(why)}.`;
+  return `This branch has type ${actual}, but the \`${whole}\` must have type ${expected}${reason(why)}.`;
 }
 
 /** Continues a sentence about what a match has to be. */
 function reason(why: Because): string {
   switch (why.from) {
     case "annotation":
-      return ", the type written for it";
+      return " because of its annotation";
     case "argument":
       return `, as ${lowerFirst(argumentName(why))}`;
     case "form":
       return `, as ${lowerFirst(formParts[why.part])}`;
     case "condition":
-      return ", as it is a condition";
+      return ", as a condition";
     case "guard":
-      return ", as it is a guard";
+      return ", as a guard";
     case "item":
       return `, as item ${why.index + 1} of a list`;
     case "splice":
-      return ", as it is put into a list";
+      return ", as a list splice";
     default:
       return "";
   }
@@ -110,5 +110,5 @@ function lowerFirst(text: string): string {
 
 function detailText(detail: TypeDetail | undefined, spell: (type: Type) => string): string {
   if (detail === undefined) return "";
-  return ` They differ in ${quoted(spell(detail.actual))} against ${quoted(spell(detail.expected))}.`;
+  return ` The mismatch is between ${quoted(spell(detail.actual))} and ${quoted(spell(detail.expected))}.`;
 }

@@ -11,5 +11,5 @@ export function parseWords(problem: ParseProblem): Words {
 function insideWords(inside: ParseProblem["inside"]): string {
   if (inside === undefined) return "";
   const { line, column } = inside.position;
-  return `, inside ${inside.construct} that began at ${line}:${column}`;
+  return `, in ${inside.construct} starting at ${line}:${column}`;
 }

@@ -8,84 +8,79 @@ export const recursionWords = {
   InvalidRecursion: placeWords,
   NotEnoughRecurArgs: ({ def, actual, target, needed }) =>
     say(
-      `This call of \`${def}\` has ${counted(actual, "group")} of arguments, but \`${target}\`, which has to get smaller, is in group ${needed}.`,
-      `Give \`${def}\` all its arguments here.`,
+      `This call to \`${def}\` has ${counted(actual, "argument list")}, but the decreasing parameter \`${target}\` is in list ${needed}.`,
+      `Pass all arguments to \`${def}\`.`,
     ),
   IllegalShadow: ({ def }) =>
-    say(`Inside \`${def}\` its name cannot mean anything else.`, "Give this another name."),
+    say(`\`${def}\` cannot be shadowed inside its own definition.`, "Rename this binding."),
   RecursionNotLexicographic: comparedWords,
   IntRecursionObligationFailed: intWords,
   LoopRequiresTailRecursion: ({ def, call }, text) =>
     say(
-      `A \`loop\` keeps no stack, so a call of \`${def}\` has to be the last thing that a branch does; the one on ${lineOf(text, call)} is not.`,
-      "Carry the result along in a parameter, or use `recur`.",
+      `A \`loop\` requires tail recursion, but the call to \`${def}\` on ${lineOf(text, call)} is not a tail call.`,
+      "Pass the result in an accumulator parameter, or use `recur`.",
     ),
   NoRecursiveCall: ({ form }) =>
-    say(`Nothing in this \`${form}\` is a recursive call.`, "Use `match`."),
+    say(`This \`${form}\` contains no recursive call.`, "Use `match`."),
   TailRecursiveRecur: ({ def }) =>
-    say(
-      `Every recursive call of \`${def}\` is the last thing that its branch does, so no stack is needed.`,
-      "Use `loop` in place of `recur`.",
-    ),
+    say(`Every recursive call to \`${def}\` is a tail call.`, "Use `loop` instead of `recur`."),
   UnexpectedRecur: unexpectedWords,
   RecurNotOnArg: ({ form, target, def, params }) =>
     say(
-      `A \`${form}\` takes apart parameters of its def, and \`${target}\` is none of \`${def}\`.`,
+      `\`${form}\` must match on a parameter, but \`${target}\` is not a parameter of \`${def}\`.`,
       paramsHint(params),
     ),
   RecurTargetInvalid: ({ form, def, params }) =>
     say(
-      `After \`${form}\` stands a parameter of \`${def}\`, or a tuple of some, and not an expression.`,
+      `\`${form}\` must match on a parameter of \`${def}\` or a tuple of its parameters, not on an expression.`,
       paramsHint(params),
     ),
   RecurTargetDuplicate: ({ target, form }) =>
-    say(`\`${target}\` stands twice after this \`${form}\`.`, "Name it once."),
+    say(`\`${target}\` appears twice in the target of this \`${form}\`.`, "Remove the duplicate."),
 } satisfies Partial<Messages>;
 
 function placeWords({ def, why }: ProblemOf<"InvalidRecursion">): Words {
   switch (why) {
     case "no-recur":
       return say(
-        `\`${def}\` calls itself, but nothing shows that this ends.`,
-        `Take a parameter apart with \`recur\` or \`loop\`, and call \`${def}\` in a branch with a part of it. For a number \`n\` that is \`n.sub(1)\`, where \`cmp_Int(n, 0) matches GT\`.`,
+        `\`${def}\` calls itself without \`recur\` or \`loop\`, so it may not terminate.`,
+        `Match on a parameter with \`recur\` or \`loop\`, and call \`${def}\` in a branch with a part of that parameter. For an integer \`n\`, pass \`n.sub(1)\` under the guard \`cmp_Int(n, 0) matches GT\`.`,
       );
     case "outside-recur":
       return say(
-        `\`${def}\` calls itself outside the branches of its \`recur\` or \`loop\`, where nothing has become smaller.`,
+        `\`${def}\` calls itself outside the branches of its \`recur\` or \`loop\`, where no argument has decreased.`,
         "Move the call into a branch.",
       );
     case "as-value":
       return say(
-        `\`${def}\` is passed as a value here, so nothing shows that its arguments get smaller.`,
-        `Inside itself \`${def}\` can only be called: walk over the parts here, and call it with each.`,
+        `\`${def}\` is used as a value in its own body, so termination cannot be checked.`,
+        `Call \`${def}\` directly on each smaller part instead of passing it to another function.`,
       );
     case "nested-def":
       return say(
-        `\`${def}\` is mentioned inside another def, where what has become smaller is not known.`,
-        "Make the inner def a lambda, or give it what it needs as an argument.",
+        `\`${def}\` is used inside a nested \`def\`, where termination cannot be checked.`,
+        "Make the inner `def` a lambda, or pass it the value as an argument.",
       );
   }
 }
 
 function paramsHint(params: readonly string[]): string {
-  return params.length === 0
-    ? "Give the parameter a name."
-    : `It could take apart ${listed(params, "or")}.`;
+  return params.length === 0 ? "Give the parameter a name." : `Match on ${listed(params, "or")}.`;
 }
 
 function unexpectedWords({ form, why }: ProblemOf<"UnexpectedRecur">): Words {
   switch (why) {
     case "outside-def":
-      return say(`A \`${form}\` needs a def around it that it can repeat.`, "Use `match`.");
+      return say(`\`${form}\` is only allowed inside a \`def\`.`, "Use `match`.");
     case "inside-recur":
       return say(
-        `This \`${form}\` is inside another one of the same def, which has one only.`,
-        "Use `match` here, or name both parameters in a tuple in the outer one.",
+        `This \`${form}\` is nested in another \`recur\` or \`loop\`. A \`def\` can have only one.`,
+        "Use `match` here, or match on a tuple of both parameters in the outer one.",
       );
     case "second":
       return say(
-        `This is a second \`${form}\` in the same def, which has one only: with two, each could undo what the other makes smaller.`,
-        "Name all parameters in a tuple in one of them, or make a def of its own.",
+        `This \`${form}\` is the second in its \`def\`. A \`def\` can have only one \`recur\` or \`loop\`, because each could increase what the other decreases.`,
+        "Match on a tuple of the parameters in one of them, or move the other to its own `def`.",
       );
   }
 }
@@ -99,49 +94,51 @@ function comparedWords({ def, targets }: ProblemOf<"RecursionNotLexicographic">)
   const hint =
     last === undefined
       ? undefined
-      : `Pass a name that a \`case\` binds inside \`${last.target}\`; what is built anew or comes from a function cannot be compared with it.`;
+      : `Pass a variable that a \`case\` binds to a part of \`${last.target}\`. A newly constructed value or a function result is not known to be smaller.`;
   return say(`\`${def}\` calls itself with ${unchanged}${compared(last)}.`, hint);
 }
 
 function compared(last: TargetJudgement | undefined): string {
-  if (last === undefined) return "something that is not seen to be smaller";
+  if (last === undefined) return "an argument that is not known to be smaller";
   const { target, argument } = last;
   return argument === "equal"
-    ? `\`${target}\` as it is, so that nothing gets smaller`
-    : `something for \`${target}\` that is not seen to be smaller than \`${target}\``;
+    ? `the same \`${target}\`, so no argument decreases`
+    : `an argument for \`${target}\` that is not known to be smaller`;
 }
 
 function intWords(problem: ProblemOf<"IntRecursionObligationFailed">): Words {
   const { def, target, why } = problem;
-  const needed = `a call has to pass a number of at least 0 that is less than \`${target}\``;
+  const needed = `the argument must be at least 0 and less than \`${target}\``;
   if (why === "not-expressible") {
-    const hint = `Give it a name, such as \`next\`, and call only where \`cmp_Int(next, 0) matches GT\` and \`cmp_Int(next, ${target}) matches LT\` hold.`;
+    const hint = `Bind it to a name such as \`next\`, and guard the call with \`cmp_Int(next, 0) matches GT\` and \`cmp_Int(next, ${target}) matches LT\`.`;
     if (problem.unfollowed !== undefined) {
       return say(
-        `\`${def}\` calls itself with a number for \`${target}\` that comes from \`${problem.unfollowed}\`, which can be followed only where it is given a literal such as \`2\`. So it is not known that the number is less than \`${target}\`, and ${needed}.`,
+        `\`${def}\` calls itself with a value for \`${target}\` that comes from \`${problem.unfollowed}\`, which the termination checker can analyze only with a literal argument such as \`2\`. It cannot prove that the recursion ends: ${needed}.`,
         hint,
       );
     }
     return say(
-      `\`${def}\` calls itself with a number for \`${target}\` that cannot be followed: it is not made of names and literals by \`add\`, \`sub\`, \`mul\`, \`div\` and \`mod_Int\`. So it is not known that it is less than \`${target}\`, and ${needed}.`,
+      `\`${def}\` calls itself with a value for \`${target}\` that the termination checker cannot analyze. It supports variables, literals, \`add\`, \`sub\`, \`mul\`, \`div\` and \`mod_Int\`, and ${needed}.`,
       hint,
     );
   }
-  const argument = problem.argument === "" ? `\`${target}\` as it is` : `\`${problem.argument}\``;
+  const argument = problem.argument === "" ? "the same value" : `\`${problem.argument}\``;
   const message = `\`${def}\` calls itself with ${argument} for \`${target}\`, but ${needed}${example(problem)}.`;
   const known = problem.argument === "" ? "" : knownText(problem.known);
   return say(`${message}${known}`, intHint(problem));
 }
 
 function example({ fails, counterexample }: ProblemOf<"IntRecursionObligationFailed">): string {
-  const what = fails === "negative" ? "it is negative" : "it is not less";
+  const what = fails === "negative" ? "negative" : "not smaller";
   const values = counterexample.map(({ name, value }) => `\`${name}\` = ${value}`);
   if (fails === undefined || values.length === 0) return "";
-  return `: for example, with ${values.join(", ")} ${what}`;
+  return `. With ${values.join(", ")}, it is ${what}`;
 }
 
 function knownText(known: readonly string[]): string {
-  return known.length === 0 ? " Nothing is known of it here." : ` Known here: ${listed(known)}.`;
+  return known.length === 0
+    ? " No conditions constrain it here."
+    : ` Known conditions: ${listed(known)}.`;
 }
 
 /** Suggests the guard or the argument that would make an Int decrease. */
@@ -151,6 +148,6 @@ function intHint({ target, argument, fails }: ProblemOf<"IntRecursionObligationF
     const limit = BigInt(step) - 1n;
     return `Guard the branch with \`cmp_Int(${target}, ${limit}) matches GT\`; a \`case 0\` before it does not rule out negative numbers.`;
   }
-  if (fails === "negative") return "Test before the call that it is at least 0.";
-  return `Pass something like \`${target}.sub(1)\`, where \`${target}\` is known to be positive.`;
+  if (fails === "negative") return "Check that the argument is at least 0 before the call.";
+  return `Pass a smaller value, such as \`${target}.sub(1)\` where \`${target}\` is known to be positive.`;
 }

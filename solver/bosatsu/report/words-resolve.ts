@@ -7,68 +7,62 @@ import { lineOf, type Messages, type ProblemOf, say } from "./words.ts";
 export const resolveWords = {
   DuplicatedPackageError: ({ name, firstPath }) =>
     say(
-      `The package \`${name}\` is declared in ${firstPath} already.`,
+      `The package \`${name}\` is already declared in ${firstPath}.`,
       firstPath.startsWith("library/")
-        ? "It belongs to the library, and what is there is used by what is declared here: choose another name."
-        : "A package is one file: give one of the two another name. If they are two versions of one package, name the files in place of their folder, one version at a time.",
+        ? "This library package cannot be replaced. Choose a different name."
+        : "A package is a single file, so rename one of them. If they are two versions of one package, pass the files of one version instead of the directory.",
     ),
   UnknownImportPackage: ({ name, suggestions }) =>
     say(
-      `There is no package \`${name}\` among the given files or in the library.`,
+      `Cannot find package \`${name}\` in the given files or the library.`,
       didYouMean(suggestions) ?? "Pass the file that declares it as well.",
     ),
   CircularDependency: ({ packages }) =>
     say(
-      `These packages import each other in a circle: ${packages.join(" -> ")}.`,
-      "Move what both sides need into a package that imports neither.",
+      `Circular import: ${packages.join(" -> ")}.`,
+      "Move the shared definitions into a package that imports neither.",
     ),
   ImportHasErrors: ({ name }) =>
     say(`Not checked, because the imported package \`${name}\` has errors.`),
   NestedTooDeep: () =>
     say(
-      "Something in this package nests too deeply to be checked on this machine.",
-      "Give the parts of long chains of calls and patterns names of their own at the top level.",
+      "This package is nested too deeply to check with the available stack.",
+      "Split long chains of calls and patterns into top-level definitions.",
     ),
   MoreProblems: moreWords,
   MoreLints: moreWords,
   UnknownImportName: unknownImportName,
   DuplicatedImport: ({ name }) =>
-    say(
-      `\`${name}\` is imported twice.`,
-      "Drop one of the two, or give it another name here with `as`.",
-    ),
+    say(`\`${name}\` is imported twice.`, "Remove one import, or rename it with `as`."),
   UnknownExport: unknownExport,
   DuplicateExposes: () =>
-    say(
-      "A package has at most one `exposes` line, and this is another one.",
-      "Put all packages into one line.",
-    ),
+    say("A package can have only one `exposes` line.", "List all packages on one line."),
   VarNotInScope: ({ name, suggestions }) =>
-    say(`There is no \`${name}\` in scope here.`, insteadOf(name) ?? didYouMean(suggestions)),
+    say(`Cannot find name \`${name}\`.`, insteadOf(name) ?? didYouMean(suggestions)),
   UsedBeforeDefined: earlyWords,
   UnknownConstructor: unknownConstructor,
   UnknownTypeName: (problem, text) =>
     problem.later === undefined
-      ? say(`There is no type \`${problem.name}\` in scope here.`, typeHint(problem))
+      ? say(`Cannot find type \`${problem.name}\`.`, typeHint(problem))
       : say(
           `The type \`${problem.name}\` is used before it is declared on ${lineOf(text, problem.later)}.`,
-          "A type may mention itself and the types above it.",
+          "A type can refer only to itself and to types declared above it.",
         ),
   PatternShadow: ({ names }) =>
     say(
       `This pattern binds ${listed(names)} more than once.`,
-      "Give each part a name of its own and compare them in a guard.",
+      "Use distinct names and compare them in a guard.",
     ),
   MatchesPatternBinding: ({ names }) =>
     say(
-      `This \`matches\` binds ${listed(names)}, which nothing could use.`,
+      `This \`matches\` binds ${listed(names)}, which cannot be used anywhere.`,
       "Write `_` instead, add a guard that uses the name, or make this the whole condition of an `if`.",
     ),
   MatchesPatternAlwaysTrue: alwaysTrueWords,
   NestedGuardedMatchesInGuard: () =>
     say(
       "The guard of a `matches` is itself a `matches` with a guard.",
-      "Put the inner one into parentheses.",
+      "Wrap the inner `matches` in parentheses.",
     ),
   ConstructorEmptyParens: (problem) =>
     say(
@@ -77,7 +71,7 @@ export const resolveWords = {
   InvalidArity: ({ max, actual }) =>
     say(
       `A function has at most ${counted(max, "parameter")}, and this one has ${actual}.`,
-      "Gather some of them in a struct.",
+      "Group some of them in a struct.",
     ),
   TooManyConstructorArgs: ({ of, max, actual }) =>
     say(
@@ -85,11 +79,11 @@ export const resolveWords = {
         max,
         of === "tuple" ? "item" : "field",
       )}, and this one has ${actual}.`,
-      "Gather some of them in a struct.",
+      "Group some of them in a struct.",
     ),
   InvalidArgCount: (problem) =>
     say(
-      `\`${problem.constructor}\` has ${counted(problem.expected, "field")}, and this pattern gives ${problem.actual}.`,
+      `\`${problem.constructor}\` has ${counted(problem.expected, "field")}, but this pattern has ${problem.actual}.`,
       problem.actual < problem.expected
         ? "Match the others with `_`, or end the arguments with `...`."
         : undefined,
@@ -97,11 +91,11 @@ export const resolveWords = {
   MissingArg: (problem) =>
     problem.in === "pattern"
       ? say(
-          `This pattern of \`${problem.constructor}\` leaves out ${listed(problem.fields)}.`,
+          `This \`${problem.constructor}\` pattern is missing ${listed(problem.fields)}.`,
           "Add `...` at the end to ignore the rest.",
         )
       : say(
-          `\`${problem.constructor}\` also needs ${listed(problem.fields)}, which has no default.`,
+          `\`${problem.constructor}\` is missing ${listed(problem.fields)}, which has no default.`,
         ),
   UnexpectedField: (problem) =>
     say(
@@ -112,24 +106,24 @@ export const resolveWords = {
     say(`The field \`${problem.field}\` of \`${problem.constructor}\` is matched twice.`),
   RecordUpdateRequiresSingleConstructor: (problem) =>
     say(
-      `\`${problem.type}\` has other constructors besides \`${problem.constructor}\`, so the fields to copy may not be there.`,
+      `A record update requires a type with one constructor, but \`${problem.type}\` has others besides \`${problem.constructor}\`.`,
       "Match on the value and build the result in the branch.",
     ),
   RecordUpdateNoFieldsFromBase: (problem) =>
     say(
-      `Every field of \`${problem.constructor}\` is given, so nothing is taken from the value after \`..\`.`,
-      "Leave out the `..` part.",
+      `Every field of \`${problem.constructor}\` is specified, so the value after \`..\` is unused.`,
+      "Remove the `..` part.",
     ),
   RecordUpdateRequiresExplicitField: () =>
-    say("This changes no field.", "Use the value after `..` as it is."),
+    say("This record update changes no fields.", "Use the value after `..` directly."),
   RecordUpdateDuplicateField: (problem) =>
-    say(`The field \`${problem.field}\` of \`${problem.constructor}\` is given twice.`),
+    say(`The field \`${problem.field}\` of \`${problem.constructor}\` is specified twice.`),
 } satisfies Partial<Messages>;
 
 function moreWords({ count }: { readonly count: number }): Words {
   return say(
-    `There are ${counted(count, "problem")} more.`,
-    "Fix the ones above first: one mistake often leads to many others.",
+    `${counted(count, "more problem")} not shown.`,
+    "Fix the problems above first: one error often causes others.",
   );
 }
 
@@ -137,11 +131,11 @@ function unknownImportName(problem: ProblemOf<"UnknownImportName">): Words {
   const { package: owner, name, hidden, suggestions, exported } = problem;
   if (!hidden) {
     const hint = [didYouMean(suggestions), exportsOf(exported)].filter((it) => it !== undefined);
-    return say(`\`${owner}\` exports no \`${name}\`.`, hint.join(" ") || undefined);
+    return say(`\`${owner}\` has no export named \`${name}\`.`, hint.join(" ") || undefined);
   }
   return say(
     `\`${owner}\` defines \`${name}\`, but does not export it.`,
-    `Add it to the export line of \`${owner}\`; the constructors of a type \`T\` go out with \`T()\`.`,
+    `Add it to the \`export\` line of \`${owner}\`. To export the constructors of a type \`T\`, write \`T()\`.`,
   );
 }
 
@@ -157,12 +151,15 @@ function exportsOf(names: readonly string[]): string | undefined {
 function unknownExport({ name, upper, imported, suggestions }: ProblemOf<"UnknownExport">): Words {
   if (imported) {
     return say(
-      `\`${name}\` is imported, and a package exports only what it defines itself.`,
-      "Let users import it from where it is defined.",
+      `Cannot export the imported name \`${name}\`. A package exports only its own definitions.`,
+      "Import it directly from the package that defines it.",
     );
   }
   const what = upper ? "type" : "value";
-  return say(`This package defines no ${what} \`${name}\` to export.`, didYouMean(suggestions));
+  return say(
+    `Cannot export \`${name}\`: this package defines no such ${what}.`,
+    didYouMean(suggestions),
+  );
 }
 
 function typeHint({ name, suggestions }: ProblemOf<"UnknownTypeName">): string | undefined {
@@ -173,15 +170,12 @@ function typeHint({ name, suggestions }: ProblemOf<"UnknownTypeName">): string |
 function earlyWords(problem: ProblemOf<"UsedBeforeDefined">, text: string): Words {
   const { name, later, own, circle } = problem;
   if (own) {
-    return say(
-      `\`${name}\` is used inside its own binding, where it does not exist yet.`,
-      "Only a `def` may mention itself.",
-    );
+    return say(`\`${name}\` is used in its own definition.`, "Only a `def` can refer to itself.");
   }
   if (circle !== undefined) {
     return say(
-      `\`${circle}\` needs \`${name}\`, which is defined on ${lineOf(text, later)} and needs \`${circle}\` in its turn. Definitions cannot call each other in a circle.`,
-      `Make one \`def\` of them, with a parameter that says which one is meant, and let it call itself.`,
+      `\`${circle}\` uses \`${name}\`, which is defined on ${lineOf(text, later)} and uses \`${circle}\`. Mutual recursion is not supported.`,
+      "Merge them into one recursive `def`, with a parameter that selects the case.",
     );
   }
   return say(
@@ -200,23 +194,22 @@ function unknownConstructor(problem: ProblemOf<"UnknownConstructor">, text: stri
   }
   if (opaque) {
     return say(
-      `\`${name}\` is a type here and not a constructor.`,
-      didYouMean(suggestions) ??
-        "The constructors of an imported type are imported by their own names, if they are exported.",
+      `\`${name}\` is a type, not a constructor.`,
+      didYouMean(suggestions) ?? "Import the constructors by name. The package must export them.",
     );
   }
-  return say(`There is no constructor \`${name}\` in scope here.`, didYouMean(suggestions));
+  return say(`Cannot find constructor \`${name}\`.`, didYouMean(suggestions));
 }
 
 function alwaysTrueWords({ name }: ProblemOf<"MatchesPatternAlwaysTrue">): Words {
   if (name === undefined) {
     return say(
       "This pattern matches everything, so the test is always true.",
-      "Leave the `matches` out, or ask for something that can fail.",
+      "Remove the `matches`, or use a pattern that can fail.",
     );
   }
   return say(
-    `In a pattern \`${name}\` is a new name for whatever stands there, not the value of \`${name}\`. So this matches everything.`,
-    `To compare two values, use the function of their type: \`eq_Int(a, ${name})\`, \`eq_String(a, ${name})\`, …`,
+    `In a pattern, \`${name}\` binds a new variable instead of comparing with the existing \`${name}\`, so this matches everything.`,
+    `To compare two values, use their type's equality function, such as \`eq_Int(a, ${name})\` or \`eq_String(a, ${name})\`.`,
   );
 }

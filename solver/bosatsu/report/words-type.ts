@@ -16,27 +16,27 @@ export const typeWords = {
     ),
   UnknownDefined: (problem) =>
     say(
-      `A type variable stands for \`${problem.name}\` here, a type of \`${problem.package}\`, which is not imported.`,
+      `The inferred type uses \`${problem.name}\` from \`${problem.package}\`, which is not imported.`,
       `Add \`from ${problem.package} import ${problem.name}\`.`,
     ),
   NotPolymorphicEnough: notPolymorphicWords,
   SubsumptionCheckFailure: ({ actual, expected, variable }) => {
     const spell = typeSpeller([actual, expected]);
     return say(
-      `This is \`${spell(actual)}\`, which is not general enough for \`${spell(expected)}\`: it would have to work for every \`${variable}\`.`,
+      `The type \`${spell(actual)}\` is not general enough for \`${spell(expected)}\`: it must work for every \`${variable}\`.`,
     );
   },
   HiddenTypeEscapes: ({ variable }) =>
     say(
-      `The type \`${variable}\` is hidden in a value that was opened here, and it would be seen outside.`,
-      "What leaves the match must not depend on the hidden type; use the value inside of the branch, or hide it again with `exists`.",
+      `The existential type \`${variable}\` would escape its scope.`,
+      "The result of the match must not depend on this type. Use the value inside the branch, or wrap it again with `exists`.",
     ),
   UnexpectedMeta: ({ part, whole }) => {
     const spell = typeSpeller([part, whole]);
     return say(
-      `The type \`${spell(part)}\` of one part of this would have to contain itself: it would be \`${spell(whole)}\`.`,
+      `Cannot construct an infinite type: \`${spell(part)}\` would have to equal \`${spell(whole)}\`.`,
       asFunction(whole) === undefined
-        ? "Only a type with a name can contain itself: declare a `struct` or an `enum`, or put the same kind of thing everywhere."
+        ? "Only a named type can be recursive. Declare a `struct` or an `enum`, or use the same type throughout."
         : "A function cannot take itself as an argument. A parameter that is used at several types needs an annotation, such as `(f: forall a. a -> a)`.",
     );
   },
@@ -44,8 +44,8 @@ export const typeWords = {
   ConstructorArityMismatch: constructorArityWords,
   ArityTooLarge: ({ actual, max }) =>
     say(
-      `This passes ${counted(actual, "argument")}, and a function takes at most ${max}.`,
-      "Put some of them into a struct.",
+      `This call has ${counted(actual, "argument")}, but a function takes at most ${max}.`,
+      "Group some of them in a struct.",
     ),
 } satisfies Partial<Messages>;
 
@@ -54,21 +54,23 @@ function notPolymorphicWords({
   variable,
   known,
 }: ProblemOf<"NotPolymorphicEnough">): Words {
-  const needed = `This has to be \`${typeText(expected)}\`, so it must work for every \`${variable}\``;
+  const needed = `This expression must have type \`${typeText(expected)}\`, so it must work for every \`${variable}\``;
   if (known === undefined) {
-    return say(`${needed}, but it depends on one that was chosen outside.`);
+    return say(`${needed}, but it depends on a type from an enclosing scope.`);
   }
   const isVariable = known.tag === "skolem";
   const found = isVariable ? "the same as another type variable" : `\`${typeText(known)}\``;
   if (isErrorOfProg(expected, variable)) {
     return say(
-      `This may end with an error of type ${found}, but it has to be \`${typeText(expected)}\`: all errors have to be handled here, since no caller can handle them.`,
-      "Say what to do then: `program.recover(error -> ...)`. For an `IOError`, `show_error(program, 1)` of `Bosatsu/IO/Std` prints it and goes on with 1.",
+      `This program can fail with an error of type ${found}, but it must have type \`${typeText(expected)}\`. All errors must be handled here, because no caller can handle them.`,
+      "Handle the error with `program.recover(error -> ...)`. For an `IOError`, `show_error(program, 1)` from `Bosatsu/IO/Std` prints it and returns 1.",
     );
   }
   return say(
     `${needed}, but it works only when \`${variable}\` is ${found}.`,
-    isVariable ? undefined : `If that is meant, write \`${typeText(known)}\` for \`${variable}\`.`,
+    isVariable
+      ? undefined
+      : `If that is intended, replace \`${variable}\` with \`${typeText(known)}\`.`,
   );
 }
 
@@ -90,7 +92,7 @@ function functionArityWords({ role, of, expected, actual }: ProblemOf<"ArityMism
       const name = of === undefined ? "This function" : `\`${of}\``;
       const hint =
         actual < expected
-          ? "A call gives all arguments at once. To give the rest later, write a lambda."
+          ? "Functions are not curried. Use a lambda for partial application."
           : undefined;
       return say(
         `${name} takes ${counted(expected, "argument")}, but is called with ${actual}.`,
@@ -99,15 +101,15 @@ function functionArityWords({ role, of, expected, actual }: ProblemOf<"ArityMism
     }
     case "lambda":
       return say(
-        `A function of ${counted(expected, "parameter")} is needed here, but this one has ${actual}.`,
+        `Expected a function with ${counted(expected, "parameter")}, but this one has ${actual}.`,
         expected === 1
-          ? "One parameter that is a tuple is written with two pairs of parentheses: `((x, y)) -> ...`."
+          ? "A single tuple parameter needs two pairs of parentheses: `((x, y)) -> ...`."
           : undefined,
       );
     case "value":
       return say(
-        `A function of ${counted(expected, "parameter")} is needed here, but this one has ${actual}.`,
-        "A lambda in its place can give what is missing, or leave out what is too much.",
+        `Expected a function with ${counted(expected, "parameter")}, but this one has ${actual}.`,
+        "Wrap it in a lambda that takes the expected parameters.",
       );
   }
 }
@@ -118,9 +120,9 @@ function constructorArityWords({
   actual,
 }: ProblemOf<"ConstructorArityMismatch">): Words {
   return say(
-    `\`${constructorName}\` has ${counted(expected, "field")}, but is given ${actual === 0 ? "none" : actual}.`,
+    `\`${constructorName}\` has ${counted(expected, "field")}, but got ${actual === 0 ? "none" : actual}.`,
     actual < expected
-      ? `Fields with defaults may be left out in the form \`${constructorName} { field: value }\` only.`
+      ? `Fields with defaults can be omitted only in record syntax: \`${constructorName} { field: value }\`.`
       : undefined,
   );
 }

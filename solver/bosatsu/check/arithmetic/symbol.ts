@@ -29,29 +29,29 @@ export type Variables = {
   readonly count: { places: number };
 };
 
-type Place = Extract<Known, { readonly tag: "place" }>;
+type SymbolicPlace = Extract<Known, { readonly tag: "place" }>;
 
 export function createVariables(): Variables {
   return { laws: new Map(), names: new Map(), count: { places: 0 } };
 }
 
-export function place(key: string): Place {
+export function place(key: string): SymbolicPlace {
   return { tag: "place", key };
 }
 
 /** Returns a new opaque value, unrelated to any other. */
-export function freshPlace({ count }: Variables): Place {
+export function freshPlace({ count }: Variables): SymbolicPlace {
   count.places += 1;
   return place(`some ${count.places}`);
 }
 
 /** Returns the value if it is opaque, and otherwise a fresh opaque one. */
-export function placeOf(variables: Variables, known: Known): Place {
+export function placeOf(variables: Variables, known: Known): SymbolicPlace {
   return known.tag === "place" ? known : freshPlace(variables);
 }
 
 /** Returns a part of an opaque value, such as a field or an item. */
-export function placeWithin({ key }: Place, step: string): Place {
+export function placeWithin({ key }: SymbolicPlace, step: string): SymbolicPlace {
   return place(`${key} ${step}`);
 }
 
@@ -85,7 +85,7 @@ export function asOrder(variables: Variables, known: Known): Order | undefined {
 /** Returns the formula "this value was built by constructor `index` of `count`". */
 export function isCase(
   { laws }: Variables,
-  { key }: Place,
+  { key }: SymbolicPlace,
   { index, count }: { readonly index: number; readonly count: number },
 ): Formula {
   if (count === 1) return always;
@@ -97,7 +97,7 @@ export function isCase(
 }
 
 /** Returns a non-negative variable for the length of a list. */
-export function lengthOf({ laws }: Variables, { key }: Place): Linear {
+export function lengthOf({ laws }: Variables, { key }: SymbolicPlace): Linear {
   const name = `${key} length`;
   laws.set(name, atLeast(variableOf(name), constantOf(0n)));
   return variableOf(name);

@@ -57,14 +57,14 @@ describe("declarations that cannot be", () => {
     [
       "struct W(f: W -> Int)",
       "KindInferenceError 1:1",
-      "`W` mentions itself as what a function takes",
+      "`W` refers to itself in a contravariant position",
     ],
-    ["struct W(fn: W[a, b] -> a -> b)", "KindInferenceError 1:1", "mentions itself"],
-    ["struct W(f: Order[W])", "KindInferenceError 1:1", "mentions itself"],
+    ["struct W(fn: W[a, b] -> a -> b)", "KindInferenceError 1:1", "refers to itself"],
+    ["struct W(f: Order[W])", "KindInferenceError 1:1", "refers to itself"],
     [
       "struct I[a: *](x: a)\nstruct W(f: I[W])",
       "KindInferenceError 2:1",
-      "both go into and come out",
+      "in an invariant position",
     ],
     [
       "struct A[a: +*](f: a -> Int)",
@@ -72,15 +72,15 @@ describe("declarations that cannot be", () => {
       "uses its parameter `a` as contravariant",
     ],
     ["struct A[a: 👻*](x: a)", "KindInferenceError 1:1", "declares it phantom"],
-    ["struct A(x: List[List])", "KindInferenceError 1:1", "`List` is of kind `* -> *`"],
+    ["struct A(x: List[List])", "KindInferenceError 1:1", "`List` has kind `* -> *`"],
     ["struct A(x: List)", "KindInferenceError 1:1", "For example `List[Int]`."],
-    ["struct A(x: Int[Int])", "KindInferenceError 1:1", "more type arguments than it takes"],
+    ["struct A(x: Int[Int])", "KindInferenceError 1:1", "too many type arguments"],
     ["struct A(x: f[f])", "KindInferenceError 1:1", "take itself as an argument"],
     ["struct A(x: f[Int], y: f)", "KindInferenceError 1:1", "kind"],
     [
       "struct F[f: +* -> *](x: f[Int])\nstruct A(x: F[Order])",
       "KindInferenceError 2:1",
-      "`Order` is of kind `-* -> *`",
+      "`Order` has kind `-* -> *`",
     ],
     // What depends on a type at fault is not blamed.
     ["struct W(f: W -> Int)\nstruct V(w: W, v: List[List])", "KindInferenceError 1:1", "`W`"],

@@ -331,40 +331,43 @@ describe("problems", () => {
 
 test("a message says what it is, what it had to be and why", () => {
   const rows: readonly (readonly [string, string])[] = [
-    ['x: Int = "a"', "This is `String`, but the type written for it is `Int`."],
-    ['x = add(1, "a")', "Argument 2 of `add` has to be `Int`, but this is `String`."],
-    ["x = if 1: 2\nelse: 3", "A condition has to be `Bool`, but this is `Int`."],
-    ['x = [1, "a"]', "Item 2 of this list has to be `Int`, but this is `String`."],
+    ['x: Int = "a"', "Expected `Int` because of the type annotation, but found `String`."],
+    ['x = add(1, "a")', "Argument 2 of `add` must have type `Int`, but found `String`."],
+    ["x = if 1: 2\nelse: 3", "A condition must have type `Bool`, but found `Int`."],
+    ['x = [1, "a"]', "Item 2 of this list must have type `Int`, but found `String`."],
     [
       'def f(x) -> Int:\n  match x:\n    case _: "a"',
-      "This branch is `String`, but the whole `match` has to be `Int`, the type written for it.",
+      "This branch has type `String`, but the `match` must have type `Int` because of its annotation.",
     ],
-    ["x: Int = Some(1)", "`match` it with `Some(x)` and `None`"],
+    ["x: Int = Some(1)", "Use `match` to handle `Some(x)` and `None`"],
     ["x: Option[Int] = 1", "Wrap it with `Some(...)`."],
-    ["f = x -> x(x)", "would have to contain itself"],
+    ["f = x -> x(x)", "Cannot construct an infinite type"],
     ["f: forall a. a -> a = x -> 1", "it works only when `a` is `Int`"],
-    [`x = "\${1}"`, "What is put into a text has to be `String`, but this is `Int`."],
-    ["x = {1: 2}", "A key of this dict has to be `String`, but this is `Int`."],
-    ['x = {"a": 1, "b": "c"}', "A value of this dict has to be `String`, but this is `Int`."],
-    ["x = [y for y in 1]", "What a comprehension goes through has to be"],
+    [`x = "\${1}"`, "An interpolated value must have type `String`, but found `Int`."],
+    ["x = {1: 2}", "A key of this dict must have type `String`, but found `Int`."],
+    ['x = {"a": 1, "b": "c"}', "A value of this dict must have type `String`, but found `Int`."],
+    ["x = [y for y in 1]", "The source of a comprehension must have type"],
     [
       `x = "\${1 if True else 'a'}"`,
-      "This branch is `Int`, but the whole `if` has to be `String`, as what is put into a text.",
+      "This branch has type `Int`, but the `if` must have type `String`, as an interpolated value.",
     ],
     [
       "struct Foo(a: Int)\nx = Foo(match 1: case _: Some(1))",
-      "This branch is `Option[Int]`, but the whole `match` has to be `Int`, as the argument of `Foo`.",
+      "This branch has type `Option[Int]`, but the `match` must have type `Int`, as the argument of `Foo`.",
     ],
-    ["x = 1(2)", "This is called with 1 argument, but it is not a function: it is `Int`."],
-    ['x: (Int, Int) = (1, "a")', "They differ in `String` against `Int`."],
-    ["f = (x: Int -> Int) -> (x: Int -> String)", "They differ in `Int` against `String`."],
+    [
+      "x = 1(2)",
+      "This value is called with 1 argument, but its type `Int` is not a function type.",
+    ],
+    ['x: (Int, Int) = (1, "a")', "The mismatch is between `String` and `Int`."],
+    ["f = (x: Int -> Int) -> (x: Int -> String)", "The mismatch is between `Int` and `String`."],
     [
       "f = (x: List[(Int, String)]) -> (x: List[(Int, Int)])",
-      "They differ in `String` against `Int`.",
+      "The mismatch is between `String` and `Int`.",
     ],
-    ["def f(x: a) -> a: 1", "`a` stands for any type that the caller likes"],
+    ["def f(x: a) -> a: 1", "`a` is a type variable"],
     ["x = add(1)", "`add` takes 2 arguments, but is called with 1."],
-    ["external x: List", "`List` is not the type of a value: it needs 1 type argument."],
+    ["external x: List", "`List` is not a value type: it needs 1 type argument."],
   ];
   for (const [source, piece] of rows) {
     const [problem] = problemsIn(source);

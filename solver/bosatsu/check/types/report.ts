@@ -13,19 +13,23 @@ import { zonk } from "./type-walk.ts";
 // Turns failures of unification and subsumption into type errors with a source position.
 
 /** An expression of type `actual` at `region`, where `expected` is needed. */
-type Place = { readonly actual: Type; readonly expected: Expected; readonly region: Region };
+type TypeCheckSite = {
+  readonly actual: Type;
+  readonly expected: Expected;
+  readonly region: Region;
+};
 
 /** Checks that `actual` can be used as the expected type, and reports it if not. */
-export function useAs(inference: Inference, place: Place): boolean {
+export function useAs(inference: Inference, place: TypeCheckSite): boolean {
   return settle(inference, place, subsume);
 }
 
 /** Makes two types equal, or reports that they cannot be. */
-export function makeEqual(inference: Inference, place: Place): boolean {
+export function makeEqual(inference: Inference, place: TypeCheckSite): boolean {
   return settle(inference, place, unify);
 }
 
-function settle(inference: Inference, place: Place, relate: typeof unify): boolean {
+function settle(inference: Inference, place: TypeCheckSite, relate: typeof unify): boolean {
   const { solver } = inference;
   const fault = attempt(solver, () => relate(solver, place.actual, place.expected.type));
   if (fault !== undefined) addFound(inference, problemFor(solver, place, fault));
@@ -57,7 +61,7 @@ function addFound(inference: Inference, found: FoundProblem): void {
   if (!known) inference.problems.push(found);
 }
 
-function problemFor(solver: Solver, place: Place, fault: Fault): FoundProblem {
+function problemFor(solver: Solver, place: TypeCheckSite, fault: Fault): FoundProblem {
   const { region, expected } = place;
   switch (fault.reason) {
     case "mismatch":
@@ -95,7 +99,7 @@ function problemFor(solver: Solver, place: Place, fault: Fault): FoundProblem {
 
 type Mismatch = Extract<Fault, { readonly reason: "mismatch" }>;
 
-function mismatchProblem(solver: Solver, place: Place, fault: Mismatch): FoundProblem {
+function mismatchProblem(solver: Solver, place: TypeCheckSite, fault: Mismatch): FoundProblem {
   const polymorphic =
     mustStayOpen(solver, fault.wanted, fault.actual) ??
     mustStayOpen(solver, fault.actual, fault.wanted);
@@ -103,7 +107,7 @@ function mismatchProblem(solver: Solver, place: Place, fault: Mismatch): FoundPr
   return { problem: plainMismatch(place, fault), region: place.region };
 }
 
-function plainMismatch({ actual, expected }: Place, fault: Mismatch): TypeProblem {
+function plainMismatch({ actual, expected }: TypeCheckSite, fault: Mismatch): TypeProblem {
   const mismatch = {
     actual,
     expected: expected.type,
@@ -141,7 +145,11 @@ function mustStayOpen(solver: Solver, skolem: Type, known: Type): Rigidity | und
   return { skolem, known };
 }
 
-function rigidProblem(solver: Solver, place: Place, { skolem, known }: Rigidity): FoundProblem {
+function rigidProblem(
+  solver: Solver,
+  place: TypeCheckSite,
+  { skolem, known }: Rigidity,
+): FoundProblem {
   const { actual, expected, region } = place;
   const { name, origin } = rigidOrigin(solver, skolem);
   if (origin?.from === "expression") {
