@@ -173,7 +173,7 @@ describe("a bound on a sum of keys", () => {
     );
     const unknown = edited(summed, spec, '["B", "C"]', '["B", "Z"]');
     expect((await admitFiles(unknown)).problems).toContain(
-      'is about "Z", a key that the state does not',
+      'refers to the key "Z", which is not in the state',
     );
   });
 

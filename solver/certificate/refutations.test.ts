@@ -14,13 +14,13 @@ test.for<readonly [string, string, unknown, string]>([
     "by bounds",
     "/keys/0/bounds/0/limit",
     "171",
-    '/keys/0/bounds/0/limit: found "171", expected "a limit that 170 keeps"',
+    '/keys/0/bounds/0/limit: found "171", expected "a limit that 170 satisfies"',
   ],
   [
     "by bounds",
     "/keys/3/bounds/1/limit",
     "179",
-    '/keys/3/bounds/1/limit: found "179", expected "a limit that 180 keeps"',
+    '/keys/3/bounds/1/limit: found "179", expected "a limit that 180 satisfies"',
   ],
   ["by bounds", "/operations/1/id", "t1", '/operations/1/id: found "t1", expected "another id"'],
   [

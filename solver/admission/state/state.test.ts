@@ -37,7 +37,7 @@ test("two batches in a row spend no money twice, and a stale state is refused by
   expect(printedBy(await admit({ ...again, state }))).toContain(
     "monday.csv is stale: queue.json expects the state after the previous write",
   );
-  expect(printedBy(await admit(again))).toContain("wait for a state, and none is given");
+  expect(printedBy(await admit(again))).toContain("requires a state, but --state is missing");
   state = { path: "tuesday.csv", text: first.nextState ?? "" };
   const second = await admitted({ ...again, state, nextState: "wednesday.json" });
   expect(second.decisions).toMatchObject([{ id: "b", verdict: "deferred" }]);
