@@ -291,11 +291,11 @@ export (increment, other, properties)
     ['[Sometimes("x", pure(True))]', "inconclusive: vacuous: it reads no cell"],
     [
       '[Sometimes("x", m_is(1))]',
-      "inconclusive: vacuous: no operation of the scenario has to do with its cells",
+      "inconclusive: vacuous: no operation in the scenario uses its cells",
     ],
     [
       '[Always("x", n_is(0)), Sometimes("y", m_is(1))]',
-      "inconclusive: not paired: no sometimes reads its cells, to show that anything happens to them",
+      "inconclusive: not paired: add a Sometimes property on the same cells to show that it is not vacuous",
     ],
   ])("%s", async (properties, reason) => {
     const [first] = (await reasonOf(properties)) as string[];

@@ -23,7 +23,7 @@ export function precheck(model: Model): readonly Doubt[] {
     if (!cells.some((cell) => model.operations.some(({ mentions }) => mentions(cell)))) {
       return doubt(
         "inconclusive",
-        "vacuous: no operation of the scenario has to do with its cells",
+        "vacuous: no operation in the scenario uses its cells",
       );
     }
     if (property.expect === "always" && property.moment === "every step" && !holds) {
@@ -38,7 +38,7 @@ export function precheck(model: Model): readonly Doubt[] {
     );
     if (property.expect === "always" && !isPaired) {
       const reason =
-        "not paired: no sometimes reads its cells, to show that anything happens to them";
+        "not paired: add a Sometimes property on the same cells to show that it is not vacuous";
       return doubt("inconclusive", reason);
     }
     return [];
