@@ -22,7 +22,20 @@ type Program = (typeof programsTakenHome)[number];
 const contents = {
   yichus: {
     folder: "solver",
-    readme: ["solver/PACKAGE.md"],
+    readme: [
+      "docs/admit/quick-start.md",
+      "docs/admit/rules.md",
+      "docs/admit/batches.md",
+      "docs/admit/library.md",
+      "docs/admit/guarantees.md",
+      "docs/admit/limitations.md",
+      "docs/race/quick-start.md",
+      "docs/race/expect-no-race.md",
+      "docs/race/sql-files.md",
+      "docs/race/limitations.md",
+      "docs/bosatsu/README.md",
+      "docs/bosatsu/tools.md",
+    ],
     kept: [],
     example: "content/demos/admission",
   },

@@ -21,10 +21,7 @@ export function precheck(model: Model): readonly Doubt[] {
     ];
     if (cells.length === 0) return doubt("inconclusive", "vacuous: it reads no cell");
     if (!cells.some((cell) => model.operations.some(({ mentions }) => mentions(cell)))) {
-      return doubt(
-        "inconclusive",
-        "vacuous: no operation in the scenario uses its cells",
-      );
+      return doubt("inconclusive", "vacuous: no operation in the scenario uses its cells");
     }
     if (property.expect === "always" && property.moment === "every step" && !holds) {
       return doubt("violated", "false at the start, before any operation has run");

@@ -72,14 +72,14 @@ describe.each(programs)("%s, installed from its package into an empty folder", (
 
   // The example that imports the package itself.
   const manual = readFileSync(
-    program === "yichus" ? "solver/PACKAGE.md" : "docs/evenly/library.md",
+    program === "yichus" ? "docs/admit/library.md" : "docs/evenly/library.md",
     "utf8",
   );
   const example = [...manual.matchAll(/```ts\n([\s\S]*?)```/g)]
     .map(([, text = ""]) => text)
     .find((text) => text.includes(`from "${program}"`));
   test("gives another program what its README imports, with types", () => {
-    if (example === undefined) expect.fail(`PACKAGE.md has no example that imports "${program}".`);
+    if (example === undefined) expect.fail(`library.md has no example that imports "${program}".`);
     const file = `${program}-example.mts`;
     writeFileSync(path.join(folder, file), example);
     const compiler = path.resolve("node_modules/typescript-native/bin/tsc");
