@@ -65,7 +65,7 @@ http {
   const ended = once(server, "exit");
   const origin = `http://127.0.0.1:${port}`;
   while (server.exitCode === null && !(await answers(origin))) await pause();
-  if (server.exitCode !== null) throw new Error(`nginx ended with ${server.exitCode}`);
+  if (server.exitCode !== null) throw new Error(`nginx exited with code ${server.exitCode}`);
   return {
     origin,
     stop: async () => {

@@ -49,7 +49,7 @@ default_pool_size = ${connections}
   const ended = once(pooler, "exit");
   let log = "";
   await new Promise<void>((resolve, reject) => {
-    pooler.once("exit", (code) => reject(new Error(`pgbouncer ended with ${code}:\n${log}`)));
+    pooler.once("exit", (code) => reject(new Error(`pgbouncer exited with code ${code}:\n${log}`)));
     pooler.stderr.on("data", (bytes: Buffer) => {
       log += bytes.toString("utf8");
       if (log.includes("process up")) resolve();

@@ -241,7 +241,7 @@ function unprivileged(): User | Record<string, never> {
 function ready(server: ReturnType<typeof spawn>): Promise<void> {
   let log = "";
   return new Promise((resolve, reject) => {
-    server.once("exit", (code) => reject(new Error(`postgres ended with ${code}:\n${log}`)));
+    server.once("exit", (code) => reject(new Error(`postgres exited with code ${code}:\n${log}`)));
     server.stderr?.on("data", (bytes: Buffer) => {
       log += bytes.toString("utf8");
       if (log.includes("ready to accept connections")) resolve();
