@@ -78,7 +78,7 @@ describe("a file that is imported again", () => {
     expect(await evenly(own, { "a.csv": file(...rows) })).toMatch(/^Flat: 6 new/);
     expect(
       await evenly(["import", "a.csv", "--group", "Flat", "--drop-missing"], { "a.csv": file() }),
-    ).toMatch(/^2 .*give --own/);
+    ).toMatch(/^2 .*pass --own/);
   });
 
   test("says what was changed there, and takes it back when asked", async () => {
@@ -90,7 +90,7 @@ describe("a file that is imported again", () => {
 no longer in the file: 2026-10-01 Dinner, with wine, 120.00 EUR (still counted; pass --drop-missing to reverse it)
 `,
     );
-    expect(await evenly([...importing, "--drop-missing"], changed)).toContain("(taken back)");
+    expect(await evenly([...importing, "--drop-missing"], changed)).toContain("(reversed)");
     expect(await evenly([...importing, "--drop-missing"], changed)).toBe(
       "Flat: 0 new entries, 6 already imported\n",
     );
@@ -118,7 +118,7 @@ no longer in the file: 2026-10-01 Dinner, with wine, 120.00 EUR (still counted; 
 test.each(splitwiseExports)("%s: twice is once", async (_name, text, lines) => {
   const evenly = await onOneLedger();
   const count = lines.length === 1 ? "1 new entry" : `${lines.length} new entries`;
-  expect(await evenly(importing, { "a.csv": text })).toContain(`Flat: ${count}, 0 known`);
+  expect(await evenly(importing, { "a.csv": text })).toContain(`Flat: ${count}, 0 already imported`);
   const balances = await evenly(["balances", "--data", "flat"]);
   const again = await evenly(importing, { "a.csv": text });
   expect(again).toBe(`Flat: 0 new entries, ${lines.length} already imported\n`);

@@ -108,7 +108,7 @@ test.each([
   ["1,200 KWD", '"1,200" is not an amount'],
   ["120.50", "not an amount with a currency"],
   ["0 EUR", "the amount is 0"],
-  ["12.5 JPY", "JPY has 0 decimals"],
+  ["12.5 JPY", "JPY has 0 decimal places"],
   ["12 XYZ", "XYZ is not an ISO 4217 currency"],
 ])("an amount of %s", async (amount, expected) => {
   const spending = { title: "Dinner", amount, paid: "Asha" };
@@ -143,7 +143,7 @@ test("payments and debts that are let go", async () => {
   expect(await said(pay(ledger, { ...paying, to: "jonas" }, now()))).toBe("Jonas is on both sides");
   expect(await said(pay(ledger, { ...paying, amount: "-3 EUR" }, now()))).toContain("more than 0");
   expect(await said(pay(ledger, { ...paying, date: "2026-02-30" }, now()))).toContain(
-    "is not a date",
+    "is not a valid date",
   );
 });
 
@@ -272,7 +272,7 @@ describe("who leaves", () => {
     expect(await going("Ben")).toBe("Ben has a balance of -30.00 EUR: settle it before leaving");
     await pay(ledger, { group: "Home", from: "Ben", to: "Asha", amount: "30 EUR" }, now());
     expect(await going("Ben")).toBe("Ben left Home on 2026-10-03.");
-    expect(await going("Ben")).toBe("Ben left Home on 2026-10-03 already");
+    expect(await going("Ben")).toBe("Ben already left Home on 2026-10-03");
     expect(await said(add(ledger, { ...gas, date: undefined }, now()))).toContain("shared by");
     expect(await owed("Home")).toEqual(["Asha 75.00 EUR", "Cleo -75.00 EUR"]);
     const later = { ...gas, for: "Ben", date: "2026-10-04" };
@@ -308,7 +308,7 @@ describe("a trip in three currencies", () => {
       await add(ledger, { group, title, amount, paid }, now());
     }
     expect(await settled({ rates: { into: "EUR", rates: [] } })).toMatch(
-      /^what is 1 (JPY|INR) in EUR\?/,
+      /^no exchange rate from (JPY|INR) to EUR:/,
     );
     expect(await settled({ rates: { into: "EUR", rates: ["JPY=-1"] } })).toContain(
       '"JPY=-1" is not a rate',

@@ -10,7 +10,7 @@ const tried = [
   ["forgery/without-trigger", "stdout.txt", /^ *journal .* adds up to/],
   ["forgery/balanced", "stdout.txt", /^ *the chain of .* breaks/],
   ["forgery/resealed", "stdout.txt", /^clean$/],
-  ["forgery/kept-elsewhere", "stdout.txt", /was kept as/],
+  ["forgery/kept-elsewhere", "stdout.txt", /was anchored as/],
 ] as const;
 
 export type BillLine = {
