@@ -1,7 +1,7 @@
 import { complain, say } from "@receipts/command-line/terminal.ts";
-import { auditText, placeOf, trustedDigests } from "receipts/audit/audit.mjs";
 import { auditFurther, type TrustedDigests } from "receipts/audit/audit-further.ts";
 import { reportAudit, uncachedPlace, waitForClean } from "receipts/audit/live.ts";
+import { auditText, placeOf, trustedDigests } from "receipts/audit/standalone/index.ts";
 import { readArguments } from "./arguments.ts";
 import { certificateCheck } from "./audit/certificates.ts";
 import { provided } from "./programs/provided.ts";

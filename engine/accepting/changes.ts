@@ -25,14 +25,14 @@ export type FileChange = {
   readonly before: string | undefined;
   readonly after: string | undefined;
   readonly diff:
-    | { readonly as: "places"; readonly places: readonly Place[] }
+    | { readonly as: "places"; readonly places: readonly ValueChange[] }
     | { readonly as: "lines"; readonly lines: readonly LineChange[] }
     /** One version is missing or binary, so only digests can be shown. */
     | { readonly as: "digests" };
 };
 
 /** A value that differs between two JSON documents, as compact JSON; `undefined` where it is absent. */
-export type Place = {
+export type ValueChange = {
   readonly pointer: string;
   /** The pointer with the ids of what it leads through, such as `operations › t3 › verdict`. */
   readonly name: string;
@@ -123,7 +123,7 @@ function placesOf(
   [old, now]: readonly [string, string],
   one: unknown,
   other: unknown,
-): readonly Place[] {
+): readonly ValueChange[] {
   const [linesBefore, linesAfter] = [pointerLines(old), pointerLines(now)];
   return jsonDifferences(one, other).map(({ pointer, before, after }) => ({
     pointer,
@@ -137,7 +137,7 @@ function placesOf(
 }
 
 /** Classifies a change, so that reviewers see verdicts first, then bands, then balances. */
-function kindOf(pointer: string): Place["kind"] {
+function kindOf(pointer: string): ValueChange["kind"] {
   if (/\/(verdict|outcome|status)$/.test(pointer)) return "verdict";
   if (/^\/keys\//.test(pointer)) return "band";
   return /\/(balances|driftedBalances|changed)(\/|$)/.test(pointer) ? "balance" : "other";

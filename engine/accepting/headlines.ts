@@ -1,4 +1,4 @@
-import type { FileChange, Place, RunChange } from "./changes.ts";
+import type { FileChange, RunChange, ValueChange } from "./changes.ts";
 
 /** The kinds of change that are summarized above the full list, most important first. */
 export const headlines = ["verdict", "band", "balance"] as const;
@@ -12,8 +12,8 @@ export const headings: Readonly<Record<(typeof headlines)[number], string>> = {
 /** Returns a run's changes of one kind, each with its file. */
 export function placesOfKind(
   { results }: RunChange,
-  kind: Place["kind"],
-): readonly { readonly file: FileChange; readonly place: Place }[] {
+  kind: ValueChange["kind"],
+): readonly { readonly file: FileChange; readonly place: ValueChange }[] {
   return results.flatMap((file) =>
     file.diff.as === "places"
       ? file.diff.places.filter((it) => it.kind === kind).map((place) => ({ file, place }))

@@ -1,5 +1,5 @@
 import { titleOf } from "@receipts/formats/engine/manifest.ts";
-import type { FileChange, Place, RunChange } from "./changes.ts";
+import type { FileChange, RunChange, ValueChange } from "./changes.ts";
 import { headings, headlines, placesOfKind, tallyOf } from "./headlines.ts";
 import type { LineChange } from "./line-changes.ts";
 
@@ -36,7 +36,7 @@ export function runMarkdown(change: RunChange, more: string): string {
 
 function placeLine(
   file: FileChange,
-  { name, before, after, lineBefore, lineAfter }: Place,
+  { name, before, after, lineBefore, lineAfter }: ValueChange,
 ): string {
   const at = [lineBefore, lineAfter].map((line) => (line === undefined ? "–" : String(line)));
   return `${text(name)}: ${value(before)} → ${value(after)} (${code(file.path)}:${at.join(" → ")})`;

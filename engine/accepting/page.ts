@@ -1,6 +1,6 @@
 import { titleOf } from "@receipts/formats/engine/manifest.ts";
 import { htmlText } from "../runs/html-text.ts";
-import type { FileChange, Place, RunChange } from "./changes.ts";
+import type { FileChange, RunChange, ValueChange } from "./changes.ts";
 import { headings, headlines, placesOfKind, tallyOf } from "./headlines.ts";
 import type { LineChange } from "./line-changes.ts";
 
@@ -82,7 +82,9 @@ function contentOf(file: FileChange): string {
   return placeTable(diff.places.map((place) => ({ file, place })));
 }
 
-function placeTable(held: readonly { readonly file: FileChange; readonly place: Place }[]): string {
+function placeTable(
+  held: readonly { readonly file: FileChange; readonly place: ValueChange }[],
+): string {
   const rows = held.map(({ file, place }) => {
     const { name, pointer, before, after, lineBefore, lineAfter } = place;
     const lines = [lineBefore, lineAfter].map((line) => line ?? "–").join(" → ");

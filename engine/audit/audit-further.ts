@@ -7,29 +7,27 @@ import { Unavailable } from "../runs/requirements.ts";
 import { inParallel } from "../runs/rerun-all.ts";
 import { longestFirst } from "../runs/selection.ts";
 import { type Provided, programsOf } from "../runs/starting/provided.ts";
+import { problem } from "./published-copy.ts";
+import { rerunPublished } from "./rerun-published.ts";
+import { checkSignatures, type SignatureOptions } from "./signatures.ts";
 import {
   type AuditReport,
   audit,
   type Gap,
   manifestName,
   type NotChecked,
-  type Place,
   type Problem,
+  type PublishedCopy,
   statusOf,
-} from "./audit.mjs";
-import { problem } from "./published-copy.ts";
-import { rerunPublished } from "./rerun-published.ts";
-import { checkSignatures, type SignatureOptions } from "./signatures.ts";
-
-/** The digests that the copy's manifest and its `execution.json` must have. */
-export type TrustedDigests = { readonly manifest?: string; readonly execution?: string };
+  type TrustedDigests,
+} from "./standalone/index.ts";
 
 /** What a project can check of its own results beyond their bytes. */
 export type ResultCheck = {
   /** The entry under "Not checked" that this check removes from the report. */
   readonly gap: Gap;
   /** Checks the published results of one run. `folder` is scratch space. */
-  readonly check: (place: Place, run: Run, folder: string) => Promise<readonly Problem[]>;
+  readonly check: (place: PublishedCopy, run: Run, folder: string) => Promise<readonly Problem[]>;
 };
 
 export type FurtherOptions = {
@@ -48,7 +46,10 @@ export type FurtherOptions = {
  * Audits a published copy as `audit.mjs` does, then adds the project's own checks and, on request,
  * signatures and a rerun.
  */
-export async function auditFurther(place: Place, options: FurtherOptions): Promise<AuditReport> {
+export async function auditFurther(
+  place: PublishedCopy,
+  options: FurtherOptions,
+): Promise<AuditReport> {
   const { digests, rerun } = options;
   const report = await auditSigned(place, digests, options.signatures);
   const manifest = await readableManifest(place);
@@ -77,7 +78,7 @@ export async function auditFurther(place: Place, options: FurtherOptions): Promi
 
 /** Audits with the published program, and checks who signed the copy where a signature is required. */
 async function auditSigned(
-  place: Place,
+  place: PublishedCopy,
   digests: TrustedDigests,
   asked: SignatureOptions | undefined,
 ): Promise<AuditReport> {
@@ -97,7 +98,7 @@ async function auditSigned(
 }
 
 /** Returns the manifest of a copy, or why this checkout cannot read it; undefined when there is none. */
-async function readableManifest(place: Place): Promise<Manifest | string | undefined> {
+async function readableManifest(place: PublishedCopy): Promise<Manifest | string | undefined> {
   const bytes = await place.read(manifestName).catch(() => undefined);
   if (bytes === undefined) return undefined;
   try {
@@ -113,7 +114,7 @@ function byName(left: Problem, right: Problem): number {
 }
 
 type Copy = {
-  readonly place: Place;
+  readonly place: PublishedCopy;
   readonly manifest: Manifest;
   readonly scratch: string;
 };

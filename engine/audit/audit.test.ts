@@ -17,7 +17,7 @@ import {
   auditText,
   folderPlace,
   withoutCarriageReturns,
-} from "./audit.mjs";
+} from "./standalone/index.ts";
 
 // A published folder as a build makes it, of two small runs and a page. Programs of a line stand for
 // ours: what is audited is bytes.
@@ -360,12 +360,26 @@ describe("a file that the manifest does not hold, changed and listed anew", () =
     expect(byManifest).toMatchObject({ status: 0, trusted: "manifest" });
     const lines = auditText(byManifest).split("\n");
     expect(lines.slice(0, 4).join("\n")).toMatch(
-      /deploy-manifest\.json sha256 [0-9a-f]{64}: holds 8 files .*, and no page\n.*\nPAGES ARE NOT HELD/,
+      /deploy-manifest\.json sha256 [0-9a-f]{64}: covers 8 input and output files, but no pages\n.*\nWarning: the manifest digest does not cover HTML pages/,
     );
-    expect(lines.at(-2)).toMatch(/^clean: what runs read and wrote/);
+    expect(lines.at(-2)).toMatch(/^clean: inputs and outputs match the trusted manifest/);
 
     const byExecution = await audit(place, { execution: digestOf("execution.json") });
     expect(byExecution.problems).toMatchObject([{ kind: "changed", name: "execution.json" }]);
+  });
+
+  test("a project's own program is reported missing even after it is removed from the checksum lists", async () => {
+    const { report } = await auditAfter((folder) => {
+      rmSync(path.join(folder, "second_opinion.py"));
+      alter(folder, "SHA256SUMS", (bytes) =>
+        Buffer.from(bytes.toString().replace(/.*second_opinion\.py\n/, "")),
+      );
+      listAnew(folder, "SHA256SUMS");
+    });
+    expect(report.problems).toMatchObject([
+      { kind: "missing", name: "SHA256SUMS" },
+      { kind: "missing", name: "second_opinion.py" },
+    ]);
   });
 
   test("an honest copy is wholly clean by the digest of execution.json", async () => {
@@ -394,14 +408,14 @@ test("a copy with Windows line endings is told to be that, file by file", async 
     withLines.filter((name) => name !== "execution.json"),
   );
   expect(report.status).toBe(1);
-  expect(text).toContain("differs in its line endings alone");
+  expect(text).toContain("Only line endings differ");
 
   const also = await auditAfter((folder) => {
     alter(folder, "audit.mjs", (bytes) => Buffer.from(bytes.toString().replaceAll("\n", "\r\n")));
     alter(folder, "en/index.html", (bytes) => Buffer.from(bytes.toString().replace("One", "Won")));
   });
   expect(also.report.problems.map(({ kind }) => kind)).toEqual(["line endings", "changed"]);
-  expect(also.text).not.toContain("line endings alone");
+  expect(also.text).not.toContain("Only line endings differ");
 });
 
 describe("a copy that is served", () => {
@@ -504,8 +518,8 @@ describe("as a program", () => {
     expect(run(site, "audit.mjs", "--execution", ` ${digest.toUpperCase()}`).status).toBe(0);
     const none = run(site, "audit.mjs", "--manifest", digest.slice(1));
     expect(none).toMatchObject({ status: 2, stdout: "" });
-    expect(none.stderr).toContain("--manifest takes a SHA-256, which is 64 hexadecimal digits");
-    expect(run(folder, "audit.mjs", "--help").stdout).toContain("Exit status");
+    expect(none.stderr).toContain("--manifest takes a SHA-256 digest (64 hexadecimal digits)");
+    expect(run(folder, "audit.mjs", "--help").stdout).toContain("Exit codes");
   });
 
   test("it needs nothing that is not in Node and in a browser", () => {

@@ -6,8 +6,8 @@ import path from "node:path";
 import { afterAll, afterEach, describe, expect, test } from "vitest";
 import { inRoot } from "../project.ts";
 import { htmlText } from "../runs/html-text.ts";
-import { type AuditReport, audit } from "./audit.mjs";
 import { uncachedPlace, waitForClean } from "./live.ts";
+import { type AuditReport, audit } from "./standalone/index.ts";
 
 const scratch = mkdtempSync(path.join(os.tmpdir(), "receipts-live-"));
 afterAll(() => rmSync(scratch, { recursive: true, force: true }));

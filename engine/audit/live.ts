@@ -1,6 +1,11 @@
 import { setTimeout as pause } from "node:timers/promises";
 import { htmlText } from "../runs/html-text.ts";
-import { type AuditReport, addressPlace, auditText, type Place } from "./audit.mjs";
+import {
+  type AuditReport,
+  addressPlace,
+  auditText,
+  type PublishedCopy,
+} from "./standalone/index.ts";
 
 // Audits the live site after a deploy: waits until it is served, and reports to the workflow.
 
@@ -11,7 +16,7 @@ const summaryBytesMax = 900_000;
 const pauseSeconds = 20;
 
 /** Opens a served copy past the host's caches, which take each new `stamp` for another address. */
-export function uncachedPlace(address: string, stamp: string): Place {
+export function uncachedPlace(address: string, stamp: string): PublishedCopy {
   return addressPlace(address, undefined, `?live=${stamp}`);
 }
 

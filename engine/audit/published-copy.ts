@@ -1,7 +1,12 @@
 import { mkdir, writeFile } from "node:fs/promises";
 import path from "node:path";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
-import { type Place, type Problem, sha256Of, withoutCarriageReturns } from "./audit.mjs";
+import {
+  type Problem,
+  type PublishedCopy,
+  sha256Of,
+  withoutCarriageReturns,
+} from "./standalone/index.ts";
 
 type Bytes = Uint8Array<ArrayBuffer>;
 
@@ -10,7 +15,7 @@ type Bytes = Uint8Array<ArrayBuffer>;
  * when it cannot be read.
  */
 export async function readPublished(
-  place: Place,
+  place: PublishedCopy,
   name: string,
   digest: { readonly sha256: string } | undefined,
 ): Promise<Bytes | undefined> {

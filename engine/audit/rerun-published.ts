@@ -4,8 +4,8 @@ import { parsedJson, sha256 } from "../runs/differences.ts";
 import { type Execution, execute, plainSurroundings } from "../runs/execute.ts";
 import type { Requirements } from "../runs/requirements.ts";
 import type { Program } from "../runs/starting/program.ts";
-import type { Place, Problem } from "./audit.mjs";
 import { artifactName, problem, readPublished, writeInto } from "./published-copy.ts";
+import type { Problem, PublishedCopy } from "./standalone/index.ts";
 
 const pointersShown = 5;
 
@@ -20,7 +20,7 @@ type Means = {
  * published results. Throws `Unavailable` when the machine lacks what the row requires.
  */
 export async function rerunPublished(
-  place: Place,
+  place: PublishedCopy,
   run: Run,
   { program, folder, requirements }: Means,
 ): Promise<readonly Problem[]> {
@@ -55,7 +55,7 @@ function endProblems(run: Run, { exitCode, undeclared }: Execution): readonly Pr
 }
 
 async function resultProblems(
-  place: Place,
+  place: PublishedCopy,
   run: Run,
   execution: Execution,
 ): Promise<readonly Problem[]> {

@@ -7,8 +7,8 @@ import {
   type Vouched,
   verifyBundle,
 } from "../attest/verify-bundle.ts";
-import { type Place, type Problem, type Signature, sha256Of } from "./audit.mjs";
 import { problem } from "./published-copy.ts";
+import { type Problem, type PublishedCopy, type Signature, sha256Of } from "./standalone/index.ts";
 
 /** Where a deploy leaves the bundles of its signatures, one a statement. */
 const publishedBundles = [
@@ -30,7 +30,10 @@ type Checked = { readonly found: readonly Problem[]; readonly signatures: readon
  * Verifies who published a copy. Each bundle must be signed by the deploying workflow and match the
  * files, and the provenance must cover all of `pinningFiles`.
  */
-export async function checkSignatures(place: Place, options: SignatureOptions): Promise<Checked> {
+export async function checkSignatures(
+  place: PublishedCopy,
+  options: SignatureOptions,
+): Promise<Checked> {
   const roots = await trustedRoots(options.trustedRoot);
   if (typeof roots === "string") {
     return { found: [problem("could not check", "trusted root", roots)], signatures: [] };
@@ -74,13 +77,13 @@ async function trustedRoots(file: string | undefined) {
   }
 }
 
-async function textOf(place: Place, name: string): Promise<string | undefined> {
+async function textOf(place: PublishedCopy, name: string): Promise<string | undefined> {
   const bytes = await place.read(name).catch(() => undefined);
   return bytes === undefined ? undefined : new TextDecoder().decode(bytes);
 }
 
 async function wrongSubject(
-  place: Place,
+  place: PublishedCopy,
   bundle: string,
   { name, sha256 }: Subject,
 ): Promise<Problem | undefined> {

@@ -1,7 +1,7 @@
 import { complain } from "@receipts/command-line/terminal.ts";
 import { CannotRun } from "@receipts/command-line/world.ts";
-import { auditText, placeOf, trustedDigests } from "../audit/audit.mjs";
 import { auditFurther } from "../audit/audit-further.ts";
+import { auditText, placeOf, trustedDigests } from "../audit/standalone/index.ts";
 import { providedByProject } from "../runs/provided-by-project.ts";
 
 export type AuditOptions = {

@@ -4,7 +4,7 @@ import os from "node:os";
 import path from "node:path";
 import type { Manifest, Run } from "@receipts/formats/engine/manifest.ts";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { audit, folderPlace } from "../audit/audit.mjs";
+import { audit, folderPlace } from "../audit/standalone/index.ts";
 import { rowOf } from "../runs/compare.ts";
 import { sha256 } from "../runs/differences.ts";
 import type { Execution } from "../runs/execute.ts";

@@ -9,13 +9,13 @@ import {
 import { decodeHistory, type History } from "@receipts/formats/engine/history.ts";
 import { encodeManifest, type Product } from "@receipts/formats/engine/manifest.ts";
 import { z } from "zod";
-import { type Place, placeOf } from "../audit/audit.mjs";
+import { type PublishedCopy, placeOf } from "../audit/standalone/index.ts";
 import { differencesBetween, sha256 } from "../runs/differences.ts";
 import type { Rerun } from "../runs/rerun-all.ts";
 
 /** The deploy that is live while another one is built. */
 export type Previous = {
-  readonly place: Place;
+  readonly place: PublishedCopy;
   /** Left out when this commit cannot read it: then there is nothing to compare with. */
   readonly manifest?: DeployedManifest;
   readonly sha256: string;
@@ -72,7 +72,11 @@ export async function readPrevious(
   };
 }
 
-async function readOr(place: Place, name: string, pause: number): Promise<Buffer | undefined> {
+async function readOr(
+  place: PublishedCopy,
+  name: string,
+  pause: number,
+): Promise<Buffer | undefined> {
   for (let tried = 1; ; tried += 1) {
     try {
       const bytes = await place.read(name);
@@ -120,7 +124,7 @@ export async function sinceDeploy(
 type Changed = { readonly id: string; readonly change: RowChange; readonly bytes: Buffer };
 
 /** Adds the differing values to a change, if the old product matches the old manifest's digest. */
-async function explain(place: Place, { id, change, bytes }: Changed): Promise<RowChange> {
+async function explain(place: PublishedCopy, { id, change, bytes }: Changed): Promise<RowChange> {
   const old = await place.read(`artifacts/${id}/${change.name}`).catch(() => undefined);
   if (old === undefined || sha256(Buffer.from(old)) !== change.before) return change;
   const { differences, differing } = differencesBetween(Buffer.from(old), bytes);

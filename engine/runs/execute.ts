@@ -7,7 +7,7 @@ import { buffer } from "node:stream/consumers";
 import { endAfterUs, removeAfterUs } from "@receipts/disk/cleanup-on-exit.ts";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { root } from "../project.ts";
-import { launchOf, type Place, type Surroundings } from "./starting/launch.ts";
+import { launchOf, type RunDirectories, type Surroundings } from "./starting/launch.ts";
 import type { Guard, Program } from "./starting/program.ts";
 
 /** What a process did, in bytes. File names are relative to the run's directory. */
@@ -102,7 +102,7 @@ async function writeMaterials(
 async function start(
   run: Run,
   program: Program,
-  place: Place,
+  place: RunDirectories,
 ): Promise<Pick<Execution, "exitCode" | "stdout" | "stderr" | "usage" | "guard">> {
   const { guard, file, args, environment } = launchOf(run, program, place);
   const startedOn = new Date().toISOString();

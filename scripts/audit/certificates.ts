@@ -1,7 +1,7 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
-import type { Place, Problem } from "receipts/audit/audit.mjs";
 import type { ResultCheck } from "receipts/audit/audit-further.ts";
 import { artifactName, problem, readPublished, writeInto } from "receipts/audit/published-copy.ts";
+import type { Problem, PublishedCopy } from "receipts/audit/standalone/index.ts";
 import { execute, plainSurroundings } from "receipts/runs/execute.ts";
 import type { Program } from "receipts/runs/starting/program.ts";
 import { type Provided, programsOf } from "receipts/runs/starting/provided.ts";
@@ -25,7 +25,7 @@ export function certificateCheck(provided: Provided): ResultCheck {
 
 /** Checks each certificate of a run as it lies in the copy; returns those that do not hold. */
 async function verifyCertificates(
-  place: Place,
+  place: PublishedCopy,
   run: Run,
   { program, folder }: { readonly program: Program; readonly folder: string },
 ): Promise<readonly Problem[]> {

@@ -3,8 +3,8 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "nod
 import os from "node:os";
 import path from "node:path";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
-import { auditText, folderPlace } from "receipts/audit/audit.mjs";
 import { auditFurther } from "receipts/audit/audit-further.ts";
+import { auditText, folderPlace } from "receipts/audit/standalone/index.ts";
 import { publishCopy } from "receipts/publishing/copy.testing.ts";
 import { rowOf } from "receipts/runs/compare.ts";
 import { type Execution, execute } from "receipts/runs/execute.ts";

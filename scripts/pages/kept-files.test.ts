@@ -3,7 +3,7 @@ import os from "node:os";
 import path from "node:path";
 import { decodeExecution } from "@receipts/formats/engine/execution.ts";
 import type { Manifest } from "@receipts/formats/engine/manifest.ts";
-import { audit, folderPlace } from "receipts/audit/audit.mjs";
+import { audit, folderPlace } from "receipts/audit/standalone/index.ts";
 import { thisBuilder } from "receipts/publishing/builders.ts";
 import { readPrevious, sinceDeploy } from "receipts/publishing/previous.ts";
 import { publish } from "receipts/publishing/publish.ts";

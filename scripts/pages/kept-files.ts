@@ -1,7 +1,7 @@
 import { mkdir, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { decodeExecution, type ExecutionReport } from "@receipts/formats/engine/execution.ts";
-import type { Place } from "receipts/audit/audit.mjs";
+import type { PublishedCopy } from "receipts/audit/standalone/index.ts";
 import { sha256 } from "receipts/runs/differences.ts";
 import { madeFiles } from "./made-pages.ts";
 
@@ -23,7 +23,7 @@ export type KeptFiles = ReadonlyMap<string, string>;
  */
 export async function keepFiles(
   folder: string,
-  place: Place,
+  place: PublishedCopy,
   { now, tell }: { readonly now: Date; readonly tell: (sentence: string) => void },
 ): Promise<KeptFiles> {
   const made = new Set(madeFiles(folder));
@@ -50,7 +50,7 @@ export async function keepFiles(
 
 type ListedFile = ExecutionReport["files"][number];
 
-async function executionAt(place: Place): Promise<ExecutionReport> {
+async function executionAt(place: PublishedCopy): Promise<ExecutionReport> {
   const bytes = await place.read("execution.json");
   if (bytes === undefined) throw new Error(`${place.address} has no execution.json`);
   return decodeExecution(new TextDecoder().decode(bytes));
@@ -67,7 +67,7 @@ function deploysOf(
 }
 
 async function readFrom(
-  place: Place,
+  place: PublishedCopy,
   { name, digest }: ListedFile,
 ): Promise<readonly [string, Uint8Array]> {
   const bytes = await place.read(name);

@@ -1,6 +1,6 @@
 import path from "node:path";
 import { decodeManifest } from "@receipts/formats/engine/manifest.ts";
-import { audit, sha256Of } from "receipts/audit/audit.mjs";
+import { audit, sha256Of } from "receipts/audit/standalone/index.ts";
 import { ZodError } from "zod";
 import { stepIn } from "../../site/islands/interleaving/step-address.ts";
 import { decodeFragment } from "../../site/islands/workbench/fragment.ts";

@@ -117,7 +117,7 @@ function alter(names: readonly string[], change: (text: string) => string): void
 }
 
 test("the published audit program is what the page takes it for", async () => {
-  const served: AuditModule = await import("receipts/audit/audit.mjs");
+  const served: AuditModule = await import("receipts/audit/standalone/index.ts");
   expect(Object.keys(served)).toEqual(expect.arrayContaining(["audit", "manifestRows"]));
 });
 

@@ -3,8 +3,8 @@ import {
   addressPlace,
   audit,
   folderPlace,
-  type Place,
-} from "receipts/audit/audit.mjs";
+  type PublishedCopy,
+} from "receipts/audit/standalone/index.ts";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { base, builtBytes, builtFiles, dist } from "../support/built-site.ts";
 import { filesBelow } from "../support/copy-of-repository.ts";
@@ -35,7 +35,7 @@ function auditWithFlipped(
   skip = (_name: string) => false,
 ): Promise<AuditReport> {
   const changed = new Set(names);
-  const place: Place = {
+  const place: PublishedCopy = {
     address: "memory",
     read: async (name) => {
       const bytes = files.get(name);

@@ -1,5 +1,5 @@
 import type { Browser, Page } from "playwright-core";
-import { addressPlace, audit } from "receipts/audit/audit.mjs";
+import { addressPlace, audit } from "receipts/audit/standalone/index.ts";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { findNginx, serveWithNginx } from "../../scripts/servers/nginx.ts";
 import { base, builtFiles, dist } from "../support/built-site.ts";

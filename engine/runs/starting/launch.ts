@@ -20,7 +20,7 @@ export type Surroundings = {
 };
 
 /** Where a run goes on: `scratch` holds its files in `folder`, and in that is the command's `directory`. */
-export type Place = {
+export type RunDirectories = {
   readonly scratch: string;
   readonly folder: string;
   readonly directory: string;
@@ -39,7 +39,7 @@ export type Launch = {
  * Returns how a run's command is started. Its environment is an allow-list: nothing of the caller's
  * reaches a result.
  */
-export function launchOf(run: Run, program: Program, place: Place): Launch {
+export function launchOf(run: Run, program: Program, place: RunDirectories): Launch {
   const { surroundings } = place;
   const launch =
     program.kind === "node"
@@ -57,7 +57,7 @@ export function launchOf(run: Run, program: Program, place: Place): Launch {
   };
 }
 
-function underSystem(run: Run, { file }: Executable, place: Place): Launch {
+function underSystem(run: Run, { file }: Executable, place: RunDirectories): Launch {
   const { scratch, directory, surroundings } = place;
   const own = file.includes("/") && !path.isAbsolute(file) ? path.join(directory, file) : file;
   const args = run.command.slice(1);

@@ -1,0 +1,114 @@
+import { sha256Of } from "./bytes.ts";
+import { checkFile, findExtraFiles } from "./check-files.ts";
+import { claimBySums } from "./checksums.ts";
+import { addClaim, type Claims } from "./claims.ts";
+import { type PublishedCopy, readOrReport } from "./copy.ts";
+import { claimByCrate, claimByDeploys } from "./deploy-documents.ts";
+import { claimByExecution } from "./execution.ts";
+import { claimByManifest, readRuns } from "./manifest.ts";
+import { executionName, manifestName } from "./names.ts";
+import { gapsOf } from "./not-checked.ts";
+import { type AuditReport, addProblem, statusOf, type Trusted } from "./report.ts";
+import type { TrustedDigests } from "./trusted-digests.ts";
+
+const readsAtOnce = 8;
+
+type AuditOptions = TrustedDigests & {
+  skip?: (name: string) => boolean;
+  onFile?: (name: string, total: number) => void;
+};
+
+/**
+ * Audits a copy: collects what its documents claim about each file, then checks each file against those claims.
+ * Problems go into the report and are never thrown.
+ *
+ * Options: `manifest` and `execution` are the digests that those two documents must have, `skip(name)` leaves
+ * files out, and `onFile(name, total)` is called after each file.
+ */
+export async function audit(copy: PublishedCopy, options: AuditOptions = {}): Promise<AuditReport> {
+  const report = emptyReport(copy, trustedBy(options));
+  const manifest = await readOrReport(copy, manifestName, report);
+  if (manifest === undefined) {
+    if (report.problems.length === 0) {
+      addProblem(
+        report,
+        "missing",
+        manifestName,
+        `${manifestName} is missing: the audit needs it.`,
+      );
+    }
+    return report;
+  }
+  report.manifest = await sha256Of(manifest);
+  const runs = readRuns(manifest, report);
+  report.runs = runs.length;
+
+  const claims: Claims = new Map();
+  claimByManifest(runs, claims);
+  report.heldByManifest = [...claims.values()].filter((each) =>
+    each.some(({ sha256 }) => sha256 !== undefined),
+  ).length;
+  await claimByCrate(copy, claims, report);
+  await claimBySums(copy, claims, report);
+  const pagesListed = await claimByExecution(copy, runs, claims, report);
+  await claimByDeploys(copy, claims, report);
+  claimByUser(options, claims);
+
+  const names = [...claims.keys()].filter((name) => options.skip?.(name) !== true).sort();
+  await inParallel(names, async (name) => {
+    await checkFile(copy, name, claims.get(name) ?? [], report);
+    options.onFile?.(name, names.length);
+  });
+  await findExtraFiles(copy, claims, report, pagesListed);
+
+  report.notChecked.push(...gapsOf(copy, report, pagesListed));
+  const skipped = claims.size - names.length;
+  if (skipped > 0)
+    report.notChecked.push({ gap: "skipped", sentence: `${skipped} files that you skipped.` });
+  report.problems.sort((left, right) =>
+    left.name < right.name ? -1 : Number(left.name > right.name),
+  );
+  report.status = statusOf(report.problems);
+  return report;
+}
+
+function emptyReport(copy: PublishedCopy, trusted: Trusted): AuditReport {
+  return {
+    status: 2,
+    place: copy.address,
+    runs: 0,
+    files: 0,
+    bytes: 0,
+    manifest: null,
+    execution: null,
+    heldByManifest: 0,
+    trusted,
+    problems: [],
+    notChecked: [],
+    signatures: [],
+  };
+}
+
+function trustedBy({ manifest, execution }: TrustedDigests): Trusted {
+  if (execution !== undefined) return "every file";
+  return manifest === undefined ? "nothing" : "manifest";
+}
+
+function claimByUser({ manifest, execution }: TrustedDigests, claims: Claims): void {
+  const from = "the digest you gave";
+  if (manifest !== undefined)
+    addClaim(claims, manifestName, { from, where: from, sha256: manifest });
+  if (execution !== undefined)
+    addClaim(claims, executionName, { from, where: from, sha256: execution });
+}
+
+async function inParallel(
+  items: readonly string[],
+  work: (item: string) => Promise<void>,
+): Promise<void> {
+  const queue = [...items];
+  const worker = async () => {
+    for (let item = queue.shift(); item !== undefined; item = queue.shift()) await work(item);
+  };
+  await Promise.all(Array.from({ length: readsAtOnce }, worker));
+}

@@ -1,0 +1,45 @@
+export type Bytes = Uint8Array<ArrayBuffer>;
+export type JsonObject = Record<string, unknown>;
+
+/** Returns the SHA-256 digest in lowercase hexadecimal. */
+export async function sha256Of(bytes: Bytes): Promise<string> {
+  // Node's WebCrypto copies the bytes to another thread, which costs more than hashing a small file.
+  const ofNode = globalThis.process?.getBuiltinModule?.("node:crypto");
+  if (ofNode !== undefined) return ofNode.createHash("sha256").update(bytes).digest("hex");
+  if (globalThis.crypto?.subtle === undefined) {
+    throw new Error(
+      "WebCrypto is not available. Use Node 20 or newer, or a page on https or localhost.",
+    );
+  }
+  const digest = new Uint8Array(await crypto.subtle.digest("SHA-256", bytes));
+  return [...digest].map((byte) => byte.toString(16).padStart(2, "0")).join("");
+}
+
+/** Returns the bytes with each CRLF replaced by LF. */
+export function withoutCarriageReturns(bytes: Uint8Array): Bytes {
+  const kept = new Uint8Array(bytes.length);
+  let [from, length] = [0, 0];
+  for (let at = bytes.indexOf(0x0d); at !== -1; at = bytes.indexOf(0x0d, at + 1)) {
+    if (bytes[at + 1] !== 0x0a) continue;
+    kept.set(bytes.subarray(from, at), length);
+    length += at - from;
+    from = at + 1;
+  }
+  kept.set(bytes.subarray(from), length);
+  return kept.subarray(0, length + bytes.length - from);
+}
+
+/** Parses a JSON object. Returns `undefined` for anything else. */
+export function parseObject(bytes: Uint8Array): JsonObject | undefined {
+  try {
+    const value = JSON.parse(new TextDecoder().decode(bytes));
+    return typeof value === "object" && value !== null ? value : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/** Returns the items of an array as objects, and an empty list for any other value. */
+export function listOf(value: unknown): JsonObject[] {
+  return Array.isArray(value) ? value.map((item) => Object(item)) : [];
+}

@@ -1,0 +1,83 @@
+import type { Bytes } from "./bytes.ts";
+import { type AuditReport, addProblem } from "./report.ts";
+
+const secondsMax = 60;
+
+/** Read access to a published copy, in a directory or at a URL. */
+export type PublishedCopy = {
+  address: string;
+  /** Returns `undefined` for a file that does not exist. Throws when that cannot be determined. */
+  read: (name: string) => Promise<Bytes | undefined>;
+  /** Lists every file by its path, with forward slashes. A URL has no listing. */
+  list?: () => Promise<readonly string[]>;
+};
+
+/** Opens a copy in a directory. Node only. */
+export async function folderPlace(folder: string): Promise<PublishedCopy> {
+  const { readdir, readFile } = await import("node:fs/promises");
+  const list = async (below: string): Promise<string[]> => {
+    const entries = await readdir(`${folder}/${below}`, { withFileTypes: true });
+    const names = await Promise.all(
+      entries.map((entry) => {
+        const name = `${below}${entry.name}`;
+        return entry.isDirectory() ? list(`${name}/`) : [name];
+      }),
+    );
+    return names.flat().sort();
+  };
+  return {
+    address: folder,
+    list: () => list(""),
+    async read(name) {
+      try {
+        return new Uint8Array(await readFile(`${folder}/${name}`));
+      } catch (error) {
+        if (["ENOENT", "ENOTDIR", "EISDIR"].includes(Object(error).code)) return undefined;
+        throw error;
+      }
+    },
+  };
+}
+
+/**
+ * Opens a copy at a URL, bypassing the browser's cache. `stopped` aborts all further reads, and `query` is
+ * appended to the URL of each file.
+ */
+export function addressPlace(address: string, stopped?: AbortSignal, query = ""): PublishedCopy {
+  const base = address.endsWith("/") ? address : `${address}/`;
+  return {
+    address: base,
+    async read(name) {
+      const path = name.split("/").map(encodeURIComponent).join("/");
+      const late = AbortSignal.timeout(secondsMax * 1000);
+      const signal = stopped === undefined ? late : AbortSignal.any([stopped, late]);
+      const response = await fetch(new URL(path + query, base), { cache: "no-store", signal });
+      if (response.status === 404 || response.status === 410) return undefined;
+      if (!response.ok) throw new Error(`the server returned HTTP ${response.status}`);
+      return new Uint8Array(await response.arrayBuffer());
+    },
+  };
+}
+
+/** Opens the directory or URL that the user typed. */
+export async function placeOf(typed: string): Promise<PublishedCopy> {
+  if (/^https?:\/\//.test(typed)) return addressPlace(typed);
+  const { fileURLToPath } = await import("node:url");
+  return folderPlace(typed.startsWith("file:") ? fileURLToPath(typed) : typed);
+}
+
+/** Reads a file, or returns `undefined`. Reports a read error, but leaves a missing file to the caller. */
+export async function readOrReport(
+  copy: PublishedCopy,
+  name: string,
+  report: AuditReport,
+): Promise<Bytes | undefined> {
+  try {
+    return await copy.read(name);
+  } catch (error) {
+    const cause = error instanceof Error ? (error.cause ?? error) : error;
+    const why = cause instanceof Error ? cause.message : String(cause);
+    addProblem(report, "could not check", name, `${name} could not be read: ${why}.`);
+    return undefined;
+  }
+}

@@ -1,0 +1,64 @@
+// biome-ignore-all lint/performance/noBarrelFile: audit.mjs is both a program and a module.
+import { audit, auditText, placeOf, trustedDigests } from "./index.ts";
+
+export * from "./index.ts";
+
+const usage = `Usage: node audit.mjs [DIRECTORY|URL] [--manifest SHA256] [--execution SHA256] [--json]
+
+Checks a published copy against its deploy-manifest.json, SHA256SUMS and execution.json. Reports
+changed, missing and extra files, and lists what it did not check. By default it audits the directory
+that contains this program.
+
+  --manifest SHA256   the expected digest of deploy-manifest.json, for example from a checkout;
+                      covers the inputs and outputs of runs, but no pages
+  --execution SHA256  the expected digest of execution.json, for example a signed one; covers every file
+  --json              print the report as JSON
+
+Exit codes: 0 clean; 1 problems were found; 2 the audit could not run or is incomplete.`;
+
+/** Runs the command line and returns the exit code. */
+async function main(): Promise<number> {
+  const { parseArgs } = await import("node:util");
+  const { values, positionals } = parseArgs({
+    allowPositionals: true,
+    options: {
+      manifest: { type: "string" },
+      execution: { type: "string" },
+      json: { type: "boolean", default: false },
+      help: { type: "boolean", short: "h", default: false },
+    },
+  });
+  const { json, help } = values;
+  if (help || positionals.length > 1) {
+    (help ? process.stdout : process.stderr).write(`${usage}\n`);
+    return help ? 0 : 2;
+  }
+  const digests = trustedDigests(values);
+  if (typeof digests === "string") throw new Error(digests);
+  const copy = await placeOf(positionals[0] ?? new URL(".", import.meta.url).href);
+  const report = await audit(copy, digests);
+  process.stdout.write(json ? `${JSON.stringify(report, null, 2)}\n` : auditText(report));
+  return report.status;
+}
+
+/** Returns whether Node was started with this file, as opposed to importing it. */
+async function isProgram(): Promise<boolean> {
+  const started = globalThis.process?.argv?.[1];
+  if (started === undefined || !import.meta.url.startsWith("file:")) return false;
+  const { realpathSync } = await import("node:fs");
+  const { fileURLToPath } = await import("node:url");
+  try {
+    return realpathSync(started) === realpathSync(fileURLToPath(import.meta.url));
+  } catch {
+    return false;
+  }
+}
+
+if (await isProgram()) {
+  try {
+    process.exitCode = await main();
+  } catch (error) {
+    process.stderr.write(`audit: ${error instanceof Error ? error.message : String(error)}\n`);
+    process.exitCode = 2;
+  }
+}

@@ -1,0 +1,111 @@
+import { type JsonObject, listOf, parseObject } from "./bytes.ts";
+import { addClaim, type Claims } from "./claims.ts";
+import { executionSchema, manifestName, manifestSchema } from "./names.ts";
+import { type AuditReport, addProblem } from "./report.ts";
+
+type ListedFile = { name: string; sha256: string; bytes?: number; schema?: string };
+
+/** A run of an untrusted manifest. */
+export type ManifestRun = {
+  id: string;
+  directory: string;
+  command: string[];
+  exitCode: number;
+  materials: ListedFile[];
+  products: ListedFile[];
+  byproducts: ListedFile[];
+  requires: string[];
+  /** The worker that repeats the run in a browser. */
+  worker?: string;
+};
+
+/** Returns the well-formed runs of a manifest. */
+export function manifestRows(bytes: Uint8Array): ManifestRun[] {
+  return listOf(parseObject(bytes)?.["runs"]).flatMap((run) => parseRun(run) ?? []);
+}
+
+/** Returns the well-formed runs of a manifest, and reports the malformed ones. */
+export function readRuns(bytes: Uint8Array, report: AuditReport): ManifestRun[] {
+  const manifest = parseObject(bytes);
+  if (manifest?.["schema"] !== manifestSchema) {
+    const found =
+      manifest === undefined ? "is not a JSON object" : `has schema ${manifest["schema"]}`;
+    const sentence = `${manifestName} ${found}; expected ${manifestSchema}. No run was checked.`;
+    addProblem(report, "could not check", manifestName, sentence);
+    return [];
+  }
+  return listOf(manifest["runs"]).flatMap((entry, index) => {
+    const run = parseRun(entry);
+    if (run !== undefined) return [run];
+    const sentence = `${manifestName} has a malformed run at /runs/${index}.`;
+    addProblem(report, "could not check", manifestName, sentence);
+    return [];
+  });
+}
+
+function parseRun(run: JsonObject): ManifestRun | undefined {
+  const { id, exitCode, directory } = run;
+  const { worker } = Object(run["browser"]);
+  const [materials, products, byproducts] = ["materials", "products", "byproducts"].map((part) =>
+    parseFileList(run[part]),
+  );
+  if (typeof id !== "string" || typeof exitCode !== "number") return undefined;
+  if (materials === undefined || products === undefined || byproducts === undefined) {
+    return undefined;
+  }
+  return {
+    id,
+    directory: typeof directory === "string" ? directory : "",
+    command: stringsOf(run["command"]),
+    exitCode,
+    materials,
+    products,
+    byproducts,
+    requires: stringsOf(run["requires"]),
+    ...(typeof worker === "string" ? { worker } : {}),
+  };
+}
+
+function stringsOf(list: unknown): string[] {
+  return Array.isArray(list) ? list.filter((item) => typeof item === "string") : [];
+}
+
+/** Parses a list of files with digests. Returns `undefined` when an entry has no name or no digest. */
+export function parseFileList(list: unknown): ListedFile[] | undefined {
+  if (!Array.isArray(list)) return undefined;
+  const files = listOf(list).flatMap(({ name, digest, bytes, schema, mediaType }) => {
+    const { sha256 } = Object(digest);
+    if (typeof name !== "string" || typeof sha256 !== "string") return [];
+    return [
+      {
+        name,
+        sha256,
+        ...(typeof bytes === "number" ? { bytes } : {}),
+        ...(typeof schema === "string" && mediaType === "application/json" ? { schema } : {}),
+      },
+    ];
+  });
+  return files.length === list.length ? files : undefined;
+}
+
+/** Collects the manifest's claims: the inputs and outputs of each run, their schemas, and the audit program. */
+export function claimByManifest(runs: readonly ManifestRun[], claims: Claims): void {
+  const from = manifestName;
+  const needSchema = (schema: string, where: string) =>
+    addClaim(claims, `schemas/${schema.replace("/", "-")}.json`, { from, where, schema });
+  for (const { id, materials, products, byproducts } of runs) {
+    for (const { name, ...stated } of materials) {
+      addClaim(claims, `sources/${name}`, { from, where: `${from}, read by ${id}`, ...stated });
+    }
+    const where = `${from}, written by ${id}`;
+    for (const { name, ...stated } of products) {
+      addClaim(claims, `artifacts/${id}/${name}`, { from, where, ...stated });
+      if (stated.schema !== undefined) needSchema(stated.schema, where);
+    }
+    for (const { name, ...stated } of byproducts) {
+      addClaim(claims, `artifacts/${id}/${name}.txt`, { from, where, ...stated });
+    }
+  }
+  for (const schema of [manifestSchema, executionSchema]) needSchema(schema, manifestName);
+  addClaim(claims, "audit.mjs", { from, where: "every published copy" });
+}

@@ -1,0 +1,54 @@
+import type { PublishedCopy } from "./copy.ts";
+import { executionName, manifestName } from "./names.ts";
+import type { AuditReport, NotChecked } from "./report.ts";
+
+/** Lists what this audit did not check, and how to check it. */
+export function gapsOf(
+  copy: PublishedCopy,
+  report: AuditReport,
+  pagesListed: boolean,
+): NotChecked[] {
+  const all: NotChecked[] = [
+    {
+      gap: "origin",
+      sentence: `Whether the manifest is the project's: anyone who can change every file can also replace every digest. Compare sha256 ${report.manifest} with ${manifestName} in a checkout, or pass that file's digest with --manifest.`,
+    },
+    {
+      gap: "signature",
+      sentence:
+        "The publisher: no signature was verified. In a checkout, run npm run audit -- DIRECTORY|URL --repository OWNER/NAME. Or run gh attestation verify execution.json --repo OWNER/NAME, and pass that file's digest with --execution.",
+    },
+    {
+      gap: "rerun",
+      sentence:
+        "Whether the commands reproduce these results. Run receipts audit DIRECTORY|URL --rerun, or in a checkout npm run audit -- DIRECTORY|URL --rerun.",
+    },
+    {
+      gap: "certificates",
+      sentence:
+        "Whether the certificates inside the results are valid. In a checkout, npm run audit checks them.",
+    },
+    {
+      gap: "clocks",
+      sentence: `The times, memory use, machine and tools in ${executionName}: there are no expected values to compare them with.`,
+    },
+  ];
+  if (copy.list === undefined) {
+    all.push({
+      gap: "unlisted",
+      sentence: "Whether the server has unlisted files: a URL has no directory listing.",
+    });
+  }
+  if (!pagesListed) {
+    all.push({
+      gap: "pages",
+      sentence: `Pages, scripts and styles: their digests are in ${executionName}.`,
+    });
+  } else if (report.trusted !== "every file") {
+    all.push({
+      gap: "pages not held",
+      sentence: `Whether the pages are the published ones: only ${executionName} has their digests. Compare its sha256 ${report.execution} with a digest that you trust, or pass that digest with --execution.`,
+    });
+  }
+  return report.trusted === "nothing" ? all : all.filter(({ gap }) => gap !== "origin");
+}

@@ -1,0 +1,51 @@
+import { executionName, manifestName } from "./names.ts";
+import type { AuditReport, Trusted } from "./report.ts";
+
+/** The last line of a clean report, which depends on what the user trusts. */
+const cleanLines: Readonly<Record<Trusted, string>> = {
+  nothing: "clean: every file matches this copy's own digests",
+  manifest: `clean: inputs and outputs match the trusted manifest; pages and other files match only this copy's own ${executionName}`,
+  "every file": "clean",
+};
+
+/** Returns the report as text: what was read, each problem, and what was not checked. */
+export function auditText(report: AuditReport): string {
+  const { place, runs, files, bytes, problems, notChecked, signatures, status } = report;
+  const lines = [
+    `${place}: ${runs} ${runs === 1 ? "run" : "runs"}, ${files} files, ${Math.round(bytes / 1024)} kB read`,
+    ...coverageLines(report),
+  ];
+  for (const { predicateType, signer, commit, files: signed } of signatures) {
+    lines.push(
+      `signed: ${predicateType} over ${signed} files, by ${signer}, commit ${commit ?? "unknown"}`,
+    );
+  }
+  if (problems.length > 0) lines.push("");
+  for (const { kind, sentence } of problems) lines.push(`${kind}: ${sentence}`);
+  const wrong = problems.filter(({ kind }) => kind !== "could not check");
+  if (wrong.length > 0 && wrong.every(({ kind }) => kind === "line endings")) {
+    lines.push(
+      "Only line endings differ. A program converted this copy to CRLF (git with core.autocrlf, an editor, or an FTP client in text mode). Copy it again in binary mode.",
+    );
+  }
+  if (notChecked.length > 0) lines.push("", "Not checked:");
+  for (const { sentence } of notChecked) lines.push(`- ${sentence}`);
+  const verdicts = [cleanLines[report.trusted], `${wrong.length} found`, "audit incomplete"];
+  return `${lines.join("\n")}\n\n${verdicts[status]}\n`;
+}
+
+/** Returns the lines that say which document covers which files. */
+function coverageLines({ manifest, execution, heldByManifest, trusted }: AuditReport): string[] {
+  if (manifest === null) return [];
+  const lines = [
+    `${manifestName} sha256 ${manifest}: covers ${heldByManifest} input and output files, but no pages`,
+  ];
+  if (execution !== null)
+    lines.push(`${executionName} sha256 ${execution}: covers pages and all other files`);
+  if (trusted === "manifest") {
+    lines.push(
+      `Warning: the manifest digest does not cover HTML pages. Pass --execution with a trusted digest of ${executionName} to verify them too.`,
+    );
+  }
+  return lines;
+}

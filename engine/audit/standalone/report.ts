@@ -1,0 +1,77 @@
+/** `other result`, `wrong certificate` and `wrong signature` come from the further checks, not from `audit.mjs`. */
+export type ProblemKind =
+  | "changed"
+  | "line endings"
+  | "missing"
+  | "extra"
+  | "could not check"
+  | "other result"
+  | "wrong certificate"
+  | "wrong signature";
+
+export type Problem = { kind: ProblemKind; name: string; sentence: string };
+
+/** Something that an audit did not check. */
+export type Gap =
+  | "origin"
+  | "signature"
+  | "rerun"
+  | "certificates"
+  | "clocks"
+  | "unlisted"
+  | "pages"
+  | "pages not held"
+  | "kept by the host"
+  | "not run"
+  | "skipped";
+
+export type NotChecked = { gap: Gap; sentence: string };
+
+/** A verified signature: the statement's type, its signer, and the number of files it covers. */
+export type Signature = {
+  predicateType: string;
+  signer: string;
+  commit: string | null;
+  files: number;
+};
+
+/**
+ * What the user's trusted digests cover. The manifest covers the inputs and outputs of runs; `execution.json`,
+ * or a signature over it, covers every file.
+ */
+export type Trusted = "nothing" | "manifest" | "every file";
+
+export type AuditReport = {
+  status: 0 | 1 | 2;
+  /** The directory or URL of the copy. */
+  place: string;
+  runs: number;
+  files: number;
+  bytes: number;
+  /** The digest of the manifest, as it was read. */
+  manifest: string | null;
+  /** The digest of `execution.json`, as it was read. */
+  execution: string | null;
+  /** The number of files whose digests are in the manifest. */
+  heldByManifest: number;
+  trusted: Trusted;
+  problems: Problem[];
+  notChecked: NotChecked[];
+  signatures: Signature[];
+};
+
+/** Records a problem with the file called `name`. */
+export function addProblem(
+  report: AuditReport,
+  kind: ProblemKind,
+  name: string,
+  sentence: string,
+): void {
+  report.problems.push({ kind, name, sentence });
+}
+
+/** Returns the exit code: 1 when something is wrong, 2 when something could not be checked, otherwise 0. */
+export function statusOf(problems: readonly Problem[]): 0 | 1 | 2 {
+  if (problems.some(({ kind }) => kind !== "could not check")) return 1;
+  return problems.length > 0 ? 2 : 0;
+}

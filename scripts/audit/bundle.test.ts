@@ -1,0 +1,22 @@
+import { readFileSync } from "node:fs";
+import { pathToFileURL } from "node:url";
+import { expect, test } from "vitest";
+import { inRoot } from "../paths.ts";
+import { auditorFile, bundleAuditor } from "./bundle.ts";
+
+test("the committed audit.mjs matches its sources (regenerate it with `node scripts/auditor.ts`)", async () => {
+  expect(readFileSync(auditorFile, "utf8")).toBe(await bundleAuditor());
+});
+
+test("audit.mjs keeps its comments and names no program of this site", () => {
+  const text = readFileSync(auditorFile, "utf8");
+  expect(text).toContain("/** Compares one file with every claim about it. */");
+  expect(text).not.toMatch(/yichus|evenly|second_opinion/);
+});
+
+test("audit.mjs keeps every export of the released file", async () => {
+  const exportsOf = async (file: string) => Object.keys(await import(pathToFileURL(file).href));
+  const released = await exportsOf(inRoot("tests/release/fixtures/published/audit.mjs"));
+  expect(released).toContain("audit");
+  expect(await exportsOf(auditorFile)).toEqual(expect.arrayContaining(released));
+});

@@ -1,0 +1,46 @@
+import { readFile } from "node:fs/promises";
+import { build, type Plugin } from "esbuild";
+import { inRoot } from "../paths.ts";
+
+/** The bundle is committed, so that a checkout can audit and publish without a build step. */
+export const auditorFile = inRoot("engine", "audit", "audit.mjs");
+
+const banner = `// Audits a published copy: checks every file against the copy's manifest and checksum lists.
+// It has no dependencies, and runs in Node 20 or newer (\`node audit.mjs DIRECTORY|URL\`) and in a browser
+// (\`import { addressPlace, audit } from "./audit.mjs"\`).
+// Generated from engine/audit/standalone/ by \`node scripts/auditor.ts\`. Do not edit.
+`;
+
+/** esbuild keeps only license comments, so this marks the comments on functions and constants as such. */
+const keepComments: Plugin = {
+  name: "keep-comments",
+  setup(bundler) {
+    bundler.onLoad({ filter: /\.ts$/ }, async ({ path }) => {
+      const contents = (await readFile(path, "utf8"))
+        .replaceAll(
+          /^\/\*\*(?=(?:(?!\*\/).)*\*\/\n(?:export )?(?:async |function |const ))/gms,
+          "/*!",
+        )
+        .replaceAll(/^( +)\/\/ /gm, "$1//! ");
+      return { contents, loader: "ts" };
+    });
+  },
+};
+
+/** Returns the text of `audit.mjs`: one unminified module, with its comments. */
+export async function bundleAuditor(): Promise<string> {
+  const { outputFiles } = await build({
+    absWorkingDir: inRoot("engine", "audit", "standalone"),
+    entryPoints: ["main.ts"],
+    write: false,
+    bundle: true,
+    format: "esm",
+    platform: "neutral",
+    external: ["node:*"],
+    target: "es2022",
+    legalComments: "inline",
+    plugins: [keepComments],
+  });
+  const code = outputFiles.map(({ text }) => text).join("");
+  return `${banner}\n${code.replaceAll(/^\/\*!/gm, "/**").replaceAll(/^( *)\/\/!/gm, "$1//")}`;
+}
