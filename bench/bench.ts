@@ -9,7 +9,7 @@ import {
   decodeBenchmark,
   encodeBenchmark,
 } from "@receipts/formats/site/benchmark.ts";
-import { commitOf, machine } from "receipts/runs/machine.ts";
+import { commitOf, machine } from "receipts/runs/index.ts";
 import { installations } from "../scripts/servers/postgres.ts";
 import { compare, comparisonText } from "./harness/compare.ts";
 import { measureAll } from "./harness/measure.ts";

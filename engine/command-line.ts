@@ -2,11 +2,12 @@ import { command, type Flags, type Program } from "@receipts/command-line/table.
 import self from "./package.json" with { type: "json" };
 
 // The command table of `receipts`. Each command's code is loaded only when it runs.
+// This repository's npm scripts reuse the exported entries, and add flags of their own.
 
 const format = {
   format: {
     takes: "format",
-    about: "what is printed",
+    about: "output format",
     choices: ["text", "json"],
     otherwise: "text",
   },
@@ -16,55 +17,59 @@ const exitMax = 255;
 
 const init = command({
   name: "init",
-  about: "make this folder a project whose results can be checked",
+  about: "create a project in the current directory",
   run: async () => (await import("./commands/init.ts")).init(),
 });
 
 const add = command({
   name: "add",
-  about: "add the result of a command: runs it, and writes down what it reads, writes and needs",
+  about: "run a command and add it to the manifest with its inputs, outputs and tools",
   notes: `
-Type the command as you always do, in the folder where you do, after two dashes:
+Type the command after two dashes, from the directory where you normally run it:
 
   receipts add cities/people -- python3 people.py cities.csv
 
-It runs in an empty folder with the files that the command names. A file that it then misses is added, and it
-runs again; what it writes are its results.`,
+It runs in a temporary directory with only the files that it names. If it needs
+another file, receipts records that file as an input and retries. Every file
+that it writes is an output.`,
   operands: {
-    id: { about: "its name, such as cities/people" },
-    command: { about: "any program, with its arguments", isMany: true },
+    id: { about: "the run's ID, such as cities/people" },
+    command: { about: "the program and its arguments", isMany: true },
   },
   flags: {
-    title: { takes: "text", about: "what the result is called on pages" },
-    exit: {
-      takes: "n",
-      about: "the exit status that it must have",
-      whole: [0, exitMax],
-      otherwise: 0,
-    },
-    reads: { takes: "file", about: "a file that it reads and does not name", many: "repeated" },
-    needs: { takes: "program", about: "another program that it starts", many: "repeated" },
+    title: { takes: "text", about: "the title shown on pages" },
+    exit: { takes: "n", about: "the expected exit code", whole: [0, exitMax], otherwise: 0 },
+    reads: { takes: "file", about: "an input that the command does not name", many: "repeated" },
+    needs: { takes: "program", about: "another program that the command starts", many: "repeated" },
   },
   run: async ({ id, command: typed, ...options }) =>
     (await import("./commands/add.ts")).add(id, typed, options),
 });
 
-const rerun = command({
+export const rerunEntry = {
   name: "rerun",
-  about: "run again what has changed, and compare with what was accepted",
-  notes: `
-A run is left out when its files, its program and the versions of its tools are those of its last run here.
-Exit status 1 when a result is not the accepted one.`,
-  operands: {
-    id: { about: "only this run, or all below a name such as cities/", isOptional: true },
-  },
+  about: "rerun commands and compare their outputs with the accepted ones",
+  selection: "only this run, or the runs with this prefix, such as cities/",
+  exitCodes: `
+Exit codes: 0 all runs match; 1 a run differs, fails or has no accepted result;
+2 the command could not run.`,
   flags: {
-    all: { about: "run also what has not changed, as a workflow does" },
     twice: {
-      about: "run each a second time in another folder, time zone and locale: both must agree",
+      about:
+        "repeat each run with a different directory, time zone, locale and listing order; the outputs must match",
     },
-    ...format,
   },
+} as const;
+
+const rerun = command({
+  name: rerunEntry.name,
+  about: rerunEntry.about,
+  notes: `
+A run's cached result is used if its inputs, program and tool versions have not
+changed since it last ran on this machine.
+${rerunEntry.exitCodes}`,
+  operands: { id: { about: rerunEntry.selection, isOptional: true } },
+  flags: { all: { about: "ignore cached results, as in CI" }, ...rerunEntry.flags, ...format },
   run: async ({ id, all, twice, format: as }) =>
     (await import("./commands/rerun-project.ts")).rerunProject(id, {
       all,
@@ -73,61 +78,80 @@ Exit status 1 when a result is not the accepted one.`,
     }),
 });
 
-const accept = command({
+export const accept = command({
   name: "accept",
-  about: "accept the current results, which you then review and commit",
+  about: "accept the current results, for you to review and commit",
   notes: `
-Writes digests into deploy-manifest.json, the results into accepted/, and figures into Markdown files between
-their marks. build/accepted.html shows every place before and after. A workflow cannot accept.`,
+Writes digests to deploy-manifest.json, outputs to accepted/, and figures between
+the markers in Markdown files. build/accepted.html shows each change, and
+build/accepted.md has the same for a pull request. Results cannot be accepted in CI.
+
+Exit codes: 0 success; 1 a run failed and nothing was accepted; 2 the command
+could not run.`,
   operands: { ids: { about: "only these runs", isMany: true, isOptional: true } },
-  flags: { preview: { about: "only show what would change" } },
+  flags: { preview: { about: "write the two reports, but accept nothing" } },
   run: async ({ ids, preview }) =>
     (await import("./commands/accept-project.ts")).acceptProject(ids ?? [], preview),
 });
 
 const dev = command({
   name: "dev",
-  about: "run again whenever a file changes that a run reads",
+  about: "watch the inputs and rerun the commands that read a changed file",
   run: async () => (await import("./commands/dev.ts")).dev(),
 });
 
 const publish = command({
   name: "publish",
   about:
-    "run everything, and put results, sources and their digests into a folder for anyone to check",
-  operands: { folder: { about: "a built site, or a new folder" } },
+    "rerun everything, then write the inputs, outputs and digests to a directory that anyone can audit",
+  operands: { folder: { takes: "directory", about: "a built site, or a new directory" } },
   run: async ({ folder }) => (await import("./commands/publish.ts")).publish(folder),
 });
 
-const audit = command({
+export const auditEntry = {
   name: "audit",
-  about: "check a published folder or address: every file against its digest",
-  operands: { place: { about: "a folder or an address" } },
+  about: "check every file of a published copy against its digest",
+  notes: `
+Exit codes: 0 clean; 1 problems were found; 2 the audit could not run or is
+incomplete.`,
+  operands: { place: { takes: "location", about: "the directory or URL of the copy" } },
   flags: {
     rerun: {
-      about: "run everything again over the published sources, with this machine's programs",
+      about: "also rerun every command on the published inputs, with this machine's programs",
     },
-    manifest: { takes: "sha256", about: "the digest that its deploy-manifest.json must have" },
-    execution: { takes: "sha256", about: "the digest that its execution.json must have" },
-    ...format,
+    manifest: {
+      takes: "sha256",
+      about: "the expected digest of deploy-manifest.json; covers inputs and outputs, but no pages",
+    },
+    execution: {
+      takes: "sha256",
+      about: "the expected digest of execution.json; covers every file",
+    },
   },
-  run: async ({ place, ...options }) => (await import("./commands/audit.ts")).audit(place, options),
+} as const;
+
+const audit = command({
+  ...auditEntry,
+  flags: { ...auditEntry.flags, ...format },
+  run: async ({ place, format: as, ...options }) =>
+    (await import("./commands/audit.ts")).audit(place, { ...options, json: as === "json" }),
 });
 
 const pullRequest = command({
   name: "pull-request",
-  about: "in a workflow: run everything, and show on the pull request what it changes",
+  about: "in GitHub Actions, rerun everything and report the changes on the pull request",
   notes: `
-The action of this package starts it, and says with what. The comment is written with GITHUB_TOKEN; where that
-may only read, the summary of the workflow has the same.`,
+The receipts GitHub Action runs this command. It posts a comment with
+GITHUB_TOKEN. If the token is read-only, the report is only in the job summary.`,
   run: async () => (await import("./workflow/pull-request.ts")).pullRequest(),
 });
 
 export const receipts: Program = {
   name: "receipts",
   version: self.version,
-  about: "keeps published results true: runs the programs behind them again and says what changed",
+  about: "reruns the commands behind your published results and fails when one changes",
   notes: `
-Exit status: 0 all good; 1 a result is not what was accepted, or something was found; 2 it could not run.`,
+Exit codes: 0 success; 1 a result differs from the accepted one, or an audit
+found a problem; 2 the command could not run.`,
   commands: [init, add, rerun, accept, dev, publish, audit, pullRequest],
 };

@@ -143,7 +143,7 @@ test("publish replaces nothing of the author's", () => {
     mkdirSync(path.join(folder, place, "sources"), { recursive: true });
     write(path.join(place, "sources", "mine.txt"), "mine");
     const { status, said } = receipts("publish", place);
-    expect([status, said]).toEqual([2, expect.stringContaining("is there already")]);
+    expect([status, said]).toEqual([2, expect.stringContaining("already exists")]);
     expect(read(path.join(place, "sources", "mine.txt"))).toBe("mine");
   }
 });
@@ -256,8 +256,8 @@ describe("figures in Markdown", () => {
 
 describe("what cannot be done is refused, and nothing is written", () => {
   test.for([
-    ["rerun without a project", ["rerun"], "receipts init makes one"],
-    ["accept without a project", ["accept"], "receipts init makes one"],
+    ["rerun without a project", ["rerun"], "Run `receipts init`"],
+    ["accept without a project", ["accept"], "Run `receipts init`"],
   ] as const)("%s", ([, args, sentence]) => {
     const { status, said } = receipts(...args);
     expect([status, said]).toEqual([2, expect.stringContaining(sentence)]);
@@ -265,12 +265,20 @@ describe("what cannot be done is refused, and nothing is written", () => {
 
   test.for([
     ["an id of one word", ["people", "--", "true"], "lower-case words joined by /"],
-    ["a program that is not there", ["a/b", "--", "no-such-program"], "no program no-such-program"],
-    ["a command that fails", ["a/b", "--", "sh", "-c", "echo oh; exit 3"], "status 3 where 0"],
+    [
+      "a program that is not there",
+      ["a/b", "--", "no-such-program"],
+      "program no-such-program was not found",
+    ],
+    [
+      "a command that fails",
+      ["a/b", "--", "sh", "-c", "echo oh; exit 3"],
+      "exited with code 3, expected 0",
+    ],
     [
       "one that changes what it reads",
       ["a/b", "--", "sh", "-c", "echo 1 >> cities.csv"],
-      "changes cities.csv",
+      "modifies its input cities.csv",
     ],
   ] as const)("add: %s", ([, args, sentence]) => {
     emptyProject();

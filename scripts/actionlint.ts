@@ -1,7 +1,7 @@
 import { spawnSync } from "node:child_process";
 import path from "node:path";
 import { say } from "@receipts/command-line/terminal.ts";
-import { programNamed } from "receipts/runs/starting/program.ts";
+import { programNamed } from "receipts/runs/starting/index.ts";
 import { hasMicromamba, installCondaPackage } from "./conda-packages.ts";
 import { inRoot } from "./paths.ts";
 

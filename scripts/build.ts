@@ -4,25 +4,34 @@ import * as core from "@actions/core";
 import { complain, say } from "@receipts/command-line/terminal.ts";
 import { encodeBuilders } from "@receipts/formats/engine/builders.ts";
 import { encodeDeployDiff } from "@receipts/formats/engine/deploy-diff.ts";
-import { writeAttestInputs } from "receipts/attest/write-inputs.ts";
-import { mayReuse } from "receipts/index.ts";
+import { mayReuse } from "receipts";
 import { artifactsFolder, inRoot } from "receipts/project.ts";
-import { disagreements, thisBuilder, withOthers } from "receipts/publishing/builders.ts";
-import { workflowLog } from "receipts/publishing/execution-report.ts";
 import {
+  disagreements,
   NoAnswer,
   type Previous,
+  publish,
   readPrevious,
   sinceDeploy,
-} from "receipts/publishing/previous.ts";
-import { publish } from "receipts/publishing/publish.ts";
-import type { Judged } from "receipts/runs/compare.ts";
-import { readManifest } from "receipts/runs/manifest-file.ts";
-import { followed } from "receipts/runs/progress.ts";
-import { canPublish, explanation, reportToWorkflow, tally } from "receipts/runs/report.ts";
-import { type Rerun, rerunAll, writeAll } from "receipts/runs/rerun-all.ts";
-import { joinShards } from "receipts/runs/shards.ts";
-import { UnusableFile } from "receipts/runs/unusable-file.ts";
+  thisBuilder,
+  withOthers,
+  workflowLog,
+  writeAttestInputs,
+} from "receipts/publishing/index.ts";
+import type { Judged } from "receipts/runs/index.ts";
+import {
+  canPublish,
+  explanation,
+  followed,
+  joinShards,
+  type Rerun,
+  readManifest,
+  reportToWorkflow,
+  rerunAll,
+  tally,
+  UnusableFile,
+  writeAll,
+} from "receipts/runs/index.ts";
 import { readArguments } from "./arguments.ts";
 import { checkSite, type SiteProblem } from "./pages/check-site.ts";
 import { type KeptFiles, keepFiles } from "./pages/kept-files.ts";

@@ -1,7 +1,7 @@
 import { spawn } from "node:child_process";
 import { rmSync } from "node:fs";
 import { complain } from "@receipts/command-line/terminal.ts";
-import { programNamed } from "receipts/runs/starting/program.ts";
+import { programNamed } from "receipts/runs/starting/index.ts";
 
 /** Returns whether `micromamba` is on `PATH`. The project never downloads it. */
 export function hasMicromamba(): boolean {

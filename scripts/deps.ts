@@ -1,6 +1,6 @@
 import { spawnSync } from "node:child_process";
 import { complain, say } from "@receipts/command-line/terminal.ts";
-import { parsedJson } from "receipts/runs/differences.ts";
+import { parsedJson } from "receipts/runs/index.ts";
 import * as z from "zod";
 import { readArguments } from "./arguments.ts";
 import { bytesIn, checkedIn, type Dependencies, dependencies } from "./dependencies/direct.ts";

@@ -1,11 +1,16 @@
 import { complain, say } from "@receipts/command-line/terminal.ts";
 import { dev } from "astro";
-import { readersOf, rerunEdited, staleRuns } from "receipts/developing/rerun-edited.ts";
-import { watchFiles } from "receipts/developing/watch-files.ts";
 import { inRoot, manifestPath } from "receipts/project.ts";
-import type { Judged } from "receipts/runs/compare.ts";
-import { readManifest } from "receipts/runs/manifest-file.ts";
-import { explanation, progressLine } from "receipts/runs/report.ts";
+import type { Judged } from "receipts/runs/index.ts";
+import {
+  explanation,
+  progressLine,
+  readersOf,
+  readManifest,
+  rerunEdited,
+  staleRuns,
+  watchFiles,
+} from "receipts/runs/index.ts";
 import { readArguments } from "./arguments.ts";
 import { livePages } from "./developing/live-pages.ts";
 import { provided } from "./programs/provided.ts";

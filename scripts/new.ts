@@ -4,7 +4,7 @@ import path from "node:path";
 import { complain, say } from "@receipts/command-line/terminal.ts";
 import { encodeManifest, type Manifest } from "@receipts/formats/engine/manifest.ts";
 import { inRoot, manifestPath } from "receipts/project.ts";
-import { readManifest } from "receipts/runs/manifest-file.ts";
+import { readManifest } from "receipts/runs/index.ts";
 import { readArguments } from "./arguments.ts";
 import { demoPlan, type Plan, postPlan } from "./new/plan.ts";
 

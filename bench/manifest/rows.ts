@@ -1,9 +1,7 @@
 import { spawnSync } from "node:child_process";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
-import { judge } from "receipts/runs/compare.ts";
-import { execute } from "receipts/runs/execute.ts";
-import { readManifest } from "receipts/runs/manifest-file.ts";
-import { forShortRuns } from "receipts/runs/starting/node.ts";
+import { execute, judge, readManifest } from "receipts/runs/index.ts";
+import { forShortRuns } from "receipts/runs/starting/index.ts";
 import { inRoot } from "../../scripts/paths.ts";
 import { bundlePrograms } from "../../scripts/programs/kept-bundles.ts";
 import { asProgram } from "../../scripts/programs/provided.ts";

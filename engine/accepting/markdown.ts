@@ -11,7 +11,7 @@ const lineMax = 300;
 
 /** Returns the changes as Markdown for a pull request. */
 export function changesMarkdown(changes: readonly RunChange[]): string {
-  if (changes.length === 0) return "No result changes.\n";
+  if (changes.length === 0) return "No results changed.\n";
   const more = "in build/accepted.html";
   const parts = changes.map((change) => runMarkdown(change, more));
   return `${["## Accepted results", tallyOf(changes), ...parts].join("\n\n")}\n`;
@@ -29,8 +29,8 @@ export function runMarkdown(change: RunChange, more: string): string {
     const lines = held.slice(0, placesMax).map(({ file, place }) => `- ${placeLine(file, place)}`);
     parts.push(`**${headings[kind]}**`, [...lines, ...rest(held.length)].join("\n"));
   }
-  for (const file of sources) parts.push(`**Source** ${digestLine(file)}`, ...linesOf(file, rest));
-  for (const file of results) parts.push(`**Result** ${digestLine(file)}`, ...linesOf(file, rest));
+  for (const file of sources) parts.push(`**Input** ${digestLine(file)}`, ...linesOf(file, rest));
+  for (const file of results) parts.push(`**Output** ${digestLine(file)}`, ...linesOf(file, rest));
   return parts.filter((part) => part !== "").join("\n\n");
 }
 
@@ -62,9 +62,9 @@ function linesOf(
       ({ pointer, before, after }) =>
         `| ${[code(pointer), value(before), value(after)].join(" | ")} |`,
     );
-  const table = ["| place | before | after |", "|---|---|---|", ...rows].join("\n");
+  const table = ["| JSON pointer | before | after |", "|---|---|---|", ...rows].join("\n");
   return [
-    `<details><summary>${diff.places.length} ${diff.places.length === 1 ? "place" : "places"}</summary>\n\n${table}\n\n</details>`,
+    `<details><summary>${diff.places.length} ${diff.places.length === 1 ? "change" : "changes"}</summary>\n\n${table}\n\n</details>`,
     ...rest(diff.places.length),
   ];
 }

@@ -24,7 +24,7 @@ summary { cursor: pointer; padding-block: 0.3rem; }
 export function changesPage(changes: readonly RunChange[]): string {
   const body =
     changes.length === 0
-      ? "<p>No result changes.</p>"
+      ? "<p>No results changed.</p>"
       : `<p>${htmlText(tallyOf(changes))}</p>\n${changes.map(runSection).join("\n")}`;
   return `<!doctype html>
 <html lang="en">
@@ -51,10 +51,10 @@ function runSection(change: RunChange): string {
     ...kinds,
     ...(sources.length === 0
       ? []
-      : ["<h3>Sources</h3>", ...sources.map((file) => fileDetails(file, true))]),
+      : ["<h3>Inputs</h3>", ...sources.map((file) => fileDetails(file, true))]),
     ...(results.length === 0
       ? []
-      : ["<h3>Results</h3>", ...results.map((file) => fileDetails(file, false))]),
+      : ["<h3>Outputs</h3>", ...results.map((file) => fileDetails(file, false))]),
     "</section>",
   ].join("\n");
 }
@@ -69,10 +69,11 @@ ${contentOf(file)}</details>`;
 }
 
 function summaryOf({ before, after, diff }: FileChange): string {
-  if (diff.as === "places") return `${diff.places.length} places`;
-  if (diff.as === "lines") return "by line";
-  if (before === undefined) return "nothing to compare with";
-  return after === undefined ? "gone" : "by digest";
+  if (diff.as === "places")
+    return `${diff.places.length} ${diff.places.length === 1 ? "change" : "changes"}`;
+  if (diff.as === "lines") return "line diff";
+  if (before === undefined) return "no previous version";
+  return after === undefined ? "removed" : "digests only";
 }
 
 function contentOf(file: FileChange): string {
@@ -90,7 +91,7 @@ function placeTable(
     const lines = [lineBefore, lineAfter].map((line) => line ?? "–").join(" → ");
     return `<tr><td>${htmlText(name)}</td><td><del><code>${shown(before)}</code></del></td><td><ins><code>${shown(after)}</code></ins></td><td class="soft"><code>${htmlText(pointer)}</code><br><code>${htmlText(file.path)}</code>:${lines}</td></tr>`;
   });
-  return `<div class="frame"><table><thead><tr><th>what</th><th>before</th><th>after</th><th>where</th></tr></thead>
+  return `<div class="frame"><table><thead><tr><th>value</th><th>before</th><th>after</th><th>location</th></tr></thead>
 <tbody>${rows.join("\n")}</tbody></table></div>`;
 }
 

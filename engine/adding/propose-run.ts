@@ -48,7 +48,7 @@ export async function proposeRun(asked: Asked, provided: Provided): Promise<Prop
     if (missed.length === 0) throw new CannotPropose(sentence(asked, execution));
     for (const name of missed) materials.add(name);
   }
-  throw new CannotPropose(`after ${triesMax} executions it still misses files`);
+  throw new CannotPropose(`inputs are still missing after ${triesMax} attempts`);
 }
 
 /** Replaces the temporary folder in a program's output by the project's root. */
@@ -84,14 +84,14 @@ function withProducts(run: Run, { undeclared }: Execution): Run {
   const changed = undeclared.filter((name) => run.materials.some((each) => each.name === name));
   if (changed.length > 0) {
     throw new CannotPropose(
-      `it changes ${changed.join(", ")}, which it reads: a result has to go to another file`,
+      `the command modifies its input ${changed.join(", ")}. Write the output to another file.`,
     );
   }
   const names = undeclared.map((name) => path.posix.relative(run.directory, name));
   const outside = names.filter((name) => name.startsWith("../"));
   if (outside.length > 0) {
     throw new CannotPropose(
-      `it writes ${outside.join(", ")}: results go below the folder where the command is typed`,
+      `the command writes ${outside.join(", ")}. Outputs must be inside the current directory.`,
     );
   }
   return { ...run, products: names.map((name) => ({ name, mediaType: mediaTypeOf(name) })) };
@@ -99,5 +99,5 @@ function withProducts(run: Run, { undeclared }: Execution): Run {
 
 function sentence({ exitCode: wanted }: Asked, { exitCode, stderr, stdout }: Execution): string {
   const said = `${stderr}${stdout}`.trim();
-  return `it ends with status ${exitCode} where ${wanted} is asked for${said === "" ? "" : `:\n${said}`}`;
+  return `exited with code ${exitCode}, expected ${wanted}${said === "" ? "" : `:\n${said}`}`;
 }

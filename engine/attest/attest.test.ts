@@ -166,7 +166,7 @@ describe("a signed copy", () => {
     const { report } = await auditAfter((folder) => rmSync(path.join(folder, name)));
     expect(report.status).toBe(1);
     expect(report.problems.map(({ sentence }) => sentence).join("\n")).toContain(
-      `${name} is missing: nothing says who published this copy.`,
+      `${name} is missing: the publisher cannot be verified.`,
     );
     expect(report.problems.map((each) => each.name)).toEqual(
       expect.arrayContaining([...pinningFiles]),
@@ -239,8 +239,8 @@ describe("a signed copy", () => {
     const text = await authority.attest(less, signer);
     const { report } = await auditAfter((folder) => writeBundle(folder, "provenance", text));
     expect(report.problems.map(({ sentence }) => sentence)).toEqual([
-      `deploy-manifest.json is not vouched for: no verified statement of type ${provenanceType} names it.`,
-      `execution.json is not vouched for: no verified statement of type ${provenanceType} names it.`,
+      `deploy-manifest.json is not signed: no verified statement of type ${provenanceType} names it.`,
+      `execution.json is not signed: no verified statement of type ${provenanceType} names it.`,
     ]);
   });
 });

@@ -78,7 +78,7 @@ export function verifyBundle(
   }
   if (hasNoLog(text) && !roots.some(isForPrivate)) {
     reasons.push(
-      "it is in no public log, as those of private repositories, which need --trusted-root with what gh attestation trusted-root prints",
+      "the signature is not in a public transparency log. For a private repository, pass --trusted-root with the output of gh attestation trusted-root",
     );
   }
   return { ok: false, reason: [...new Set(reasons)].join("; ") };
@@ -109,9 +109,9 @@ function thresholdsOf(root: TrustedRoot) {
 
 function vouchedBy(text: string, root: TrustedRoot, signer: Signer): Vouched {
   const bundle = bundleFromJSON(JSON.parse(text));
-  if (bundle.content.$case !== "dsseEnvelope") throw new Error("the bundle holds no statement");
+  if (bundle.content.$case !== "dsseEnvelope") throw new Error("the bundle contains no statement");
   const { payload, payloadType: type } = bundle.content.dsseEnvelope;
-  if (type !== payloadType) throw new Error(`the bundle holds ${type}, not ${payloadType}`);
+  if (type !== payloadType) throw new Error(`the bundle contains ${type}, not ${payloadType}`);
   const verifier = new Verifier(toTrustMaterial(root), thresholdsOf(root));
   const { identity } = verifier.verify(toSignedEntity(bundle), {
     subjectAlternativeName: identityPattern(signer),
@@ -125,7 +125,7 @@ function vouchedBy(text: string, root: TrustedRoot, signer: Signer): Vouched {
       .toString("utf8");
   const repository = `https://github.com/${signer.repository}`;
   if (said(extensions.sourceRepository)?.toLowerCase() !== repository.toLowerCase()) {
-    throw new Error(`it was made for ${said(extensions.sourceRepository)}`);
+    throw new Error(`the certificate was issued for ${said(extensions.sourceRepository)}`);
   }
   const statement = statementSchema.parse(JSON.parse(payload.toString("utf8")));
   return {

@@ -55,7 +55,7 @@ export async function auditFurther(
   const manifest = await readableManifest(place);
   if (manifest === undefined) return report;
   if (typeof manifest === "string") {
-    const sentence = `${manifestName} cannot be used: ${manifest}. Nothing further was checked and nothing rerun.`;
+    const sentence = `${manifestName} cannot be used: ${manifest}. Further checks and reruns were skipped.`;
     const problems = [...report.problems, problem("could not check", manifestName, sentence)];
     return { ...report, problems, status: statusOf(problems) };
   }
@@ -141,7 +141,7 @@ async function auditRuns(
       tell(`${differing.length === 0 ? "same    " : "NOT SAME"} ${run.id}`);
     } catch (error) {
       if (!(error instanceof Unavailable)) throw error;
-      const sentence = `Whether ${run.id} gives its results: ${error.message}.`;
+      const sentence = `Whether ${run.id} reproduces: ${error.message}.`;
       lacking.push({ gap: "rerun", sentence });
     }
   }).finally(requirements.close);

@@ -94,8 +94,8 @@ describe("after a deploy", () => {
     expect(report.status).toBe(0);
     expect(attempts).toEqual([1, 2, 3]);
     expect(told).toEqual([
-      "not yet: 1 found; asked again in 0.01 s",
-      "not yet: 2 found; asked again in 0.01 s",
+      "Not clean yet: 1 found. Retrying in 0.01 s",
+      "Not clean yet: 2 found. Retrying in 0.01 s",
     ]);
   });
 
@@ -113,12 +113,16 @@ describe("after a deploy", () => {
   });
 
   test.for([
-    ["a folder", [scratch, "--wait", "1"]],
-    ["no whole number", ["https://nobody.invalid/", "--wait", "0.5"]],
-  ] as const)("waiting for %s is refused", ([, args]) => {
+    ["a folder", [scratch, "--wait", "1"], "audit: --wait needs a URL."],
+    [
+      "no whole number",
+      ["https://nobody.invalid/", "--wait", "0.5"],
+      "audit: --wait takes a whole number",
+    ],
+  ] as const)("waiting for %s is refused", ([, args, message]) => {
     const { status, stdout, stderr } = auditProgram(args);
     expect([status, stdout]).toEqual([2, ""]);
-    expect(stderr).toBe("audit: --wait takes whole minutes, and an address to ask.\n");
+    expect(stderr).toContain(message);
   });
 });
 

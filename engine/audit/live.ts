@@ -36,7 +36,7 @@ export async function waitForClean(
   for (let attempt = 1; ; attempt += 1) {
     const report = await auditOnce(attempt);
     if (report.status === 0 || performance.now() + every * 1000 > end) return report;
-    tell(`not yet: ${report.problems.length} found; asked again in ${every} s`);
+    tell(`Not clean yet: ${report.problems.length} found. Retrying in ${every} s`);
     await pause(every * 1000);
   }
 }

@@ -44,11 +44,11 @@ export async function rerunPublished(
 function endProblems(run: Run, { exitCode, undeclared }: Execution): readonly Problem[] {
   const problems: Problem[] = [];
   if (exitCode !== run.exitCode) {
-    const sentence = `${run.id} rerun ends with exit status ${exitCode}; the manifest gives ${run.exitCode}.`;
+    const sentence = `${run.id} exited with code ${exitCode} when rerun; the manifest expects ${run.exitCode}.`;
     problems.push(problem("other result", run.id, sentence));
   }
   for (const name of undeclared) {
-    const sentence = `${run.id} rerun writes ${name}, which the manifest does not declare.`;
+    const sentence = `${run.id} wrote ${name} when rerun, which the manifest does not declare.`;
     problems.push(problem("other result", run.id, sentence));
   }
   return problems;
@@ -90,14 +90,14 @@ type Compared = {
 /** Describes how a rerun's result differs from the published one; undefined if they are equal. */
 function difference(id: string, artifact: string, compared: Compared): string | undefined {
   const { published, actual, digest } = compared;
-  if (actual === undefined) return `${id} rerun does not write ${artifact}.`;
-  if (published === undefined) return `${id} rerun has no ${artifact} to compare with.`;
+  if (actual === undefined) return `${id} did not write ${artifact} when rerun.`;
+  if (published === undefined)
+    return `${id} was rerun, but ${artifact} cannot be read for comparison.`;
   if (actual.equals(published)) return undefined;
   const offset = published.findIndex((byte, at) => byte !== actual[at]);
   const at = offset === -1 ? published.length : offset;
-  const agrees =
-    digest?.sha256 === sha256(actual) ? " What it gives is what the manifest has." : "";
-  return `${id} rerun gives other bytes than ${artifact}, first at byte ${at}${pointers(published, actual)}.${agrees}`;
+  const agrees = digest?.sha256 === sha256(actual) ? " The rerun output matches the manifest." : "";
+  return `${id} rerun output differs from ${artifact} at byte ${at}${pointers(published, actual)}.${agrees}`;
 }
 
 function pointers(published: Uint8Array, actual: Buffer): string {
@@ -107,6 +107,6 @@ function pointers(published: Uint8Array, actual: Buffer): string {
   const shown = all
     .slice(0, pointersShown)
     .map((each) => `${each.pointer}: ${each.before ?? "nothing"} → ${each.after ?? "nothing"}`);
-  if (all.length > shown.length) shown.push(`and ${all.length - shown.length} more places`);
+  if (all.length > shown.length) shown.push(`and ${all.length - shown.length} more differences`);
   return `; ${shown.join("; ")}`;
 }

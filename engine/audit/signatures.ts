@@ -44,7 +44,7 @@ export async function checkSignatures(
   for (const name of own ? options.bundles : publishedBundles) {
     const text = await (own ? readFile(name, "utf8").catch(() => undefined) : textOf(place, name));
     if (text === undefined) {
-      const sentence = `${name} is missing: nothing says who published this copy.`;
+      const sentence = `${name} is missing: the publisher cannot be verified.`;
       found.push(problem("missing", name, sentence));
       continue;
     }
@@ -73,7 +73,7 @@ async function trustedRoots(file: string | undefined) {
     return [await getTrustedRoot()];
   } catch (error) {
     const why = error instanceof Error ? error.message : String(error);
-    return `No signature was checked, because the trusted roots cannot be read: ${why}. Give a file of them with --trusted-root.`;
+    return `No signature was checked, because the trusted roots cannot be read: ${why}. Pass a trusted-root file with --trusted-root.`;
   }
 }
 
@@ -106,7 +106,7 @@ function unvouched(vouched: readonly Vouched[]): readonly Problem[] {
   return pinningFiles
     .filter((name) => !names.has(name))
     .map((name) => {
-      const sentence = `${name} is not vouched for: no verified statement of type ${provenanceType} names it.`;
+      const sentence = `${name} is not signed: no verified statement of type ${provenanceType} names it.`;
       return problem("wrong signature", name, sentence);
     });
 }

@@ -8,7 +8,7 @@ export async function acceptProject(ids: readonly string[], previewOnly: boolean
   await projectManifest();
   if (isWorkflow(process.env)) {
     throw new CannotRun(
-      "accept: a workflow cannot accept results. Run it yourself and commit what it writes.",
+      "results cannot be accepted in CI. Run this command locally and commit the changes.",
     );
   }
   return accept(ids, { provided: await providedByProject(), previewOnly });

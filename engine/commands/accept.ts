@@ -43,20 +43,18 @@ export async function accept(
   const { judged, executions, before, after } = done;
   const unknown = ids.filter((id) => !judged.some(({ row }) => row.id === id));
   if (unknown.length > 0) {
-    complain(`accept: no run is called ${unknown.join(", ")}; ${manifestPath} lists them.`);
+    complain(`accept: unknown run ${unknown.join(", ")}. See ${manifestPath} for the run IDs.`);
     return 2;
   }
   const failed = judged.filter(({ verdict }) => verdict === "fail");
   if (failed.length > 0) {
     for (const each of failed) say(`\n${explanation(each)}`);
-    complain(
-      "\naccept: only a run that finishes as declared can be accepted. Nothing was written.",
-    );
+    complain("\naccept: a failed run cannot be accepted. Nothing was written.");
     return 1;
   }
   await writePages(await changesOf(judged, executions, before.runs));
   if (previewOnly) {
-    say(`\nNothing was accepted. What would change: ${pagePath}`);
+    say(`\nNothing was accepted. See ${pagePath} for the changes.`);
     return 0;
   }
   for (const { row, verdict, findings } of judged) {
@@ -71,7 +69,7 @@ export async function accept(
     ({ row, verdict }) => verdict !== "good" && executions.has(row.id),
   ).length;
   say(
-    `\n${changed} of ${judged.length} results accepted. Before and after: ${pagePath}; or: git diff ${manifestPath} ${acceptedFolder}`,
+    `\n${changed} of ${judged.length} results accepted. Review the changes in ${pagePath}, or with: git diff ${manifestPath} ${acceptedFolder}`,
   );
   return 0;
 }

@@ -29,14 +29,14 @@ export async function add(
   const manifest = await projectManifest();
   const [program, ...args] = command;
   if (program === undefined)
-    throw new CannotRun("add: which command? receipts add ID -- COMMAND …");
+    throw new CannotRun("add: the command is missing. Usage: receipts add ID -- COMMAND …");
   if (!/^[a-z0-9-]+(\/[a-z0-9-]+)+$/.test(id)) {
     throw new CannotRun(
-      `add: an id is lower-case words joined by / and -, such as cities/people; not ${id}.`,
+      `add: invalid ID "${id}". Use lower-case words joined by / and -, such as cities/people.`,
     );
   }
   if (manifest.runs.some((run) => run.id === id)) {
-    throw new CannotRun(`add: ${manifestPath} has a run ${id} already.`);
+    throw new CannotRun(`add: ${manifestPath} already has a run ${id}. Choose another ID.`);
   }
   const here = path.relative(root, process.cwd()).split(path.sep).join("/");
   const asked = {
@@ -68,7 +68,7 @@ async function proposed(asked: Parameters<typeof proposeRun>[0]): Promise<Propos
   } catch (error) {
     if (!(error instanceof CannotPropose || error instanceof Unavailable)) throw error;
     throw new CannotRun(
-      `add: ${asked.command.join(" ")}: ${error.message}\nNothing was added. --reads FILE names a file that it needs, --exit N a status other than 0.`,
+      `add: ${asked.command.join(" ")}: ${error.message}\nNothing was added. Use --reads FILE to add an input, or --exit N to expect a non-zero exit code.`,
     );
   }
 }
@@ -76,7 +76,7 @@ async function proposed(asked: Parameters<typeof proposeRun>[0]): Promise<Propos
 function tellOf({ materials, products, tools = [] }: Run): void {
   const list = (names: readonly string[]) => (names.length === 0 ? "nothing" : names.join(", "));
   say(`reads   ${list(materials.map(({ name }) => name))}`);
-  say(`writes  ${list([...products.map(({ name }) => name), "its standard output"])}`);
+  say(`writes  ${list([...products.map(({ name }) => name), "standard output"])}`);
   say(`needs   ${list(tools.map(({ name, version }) => `${name} ${version}`))}`);
 }
 

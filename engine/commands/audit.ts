@@ -1,6 +1,8 @@
 import { complain } from "@receipts/command-line/terminal.ts";
 import { CannotRun } from "@receipts/command-line/world.ts";
-import { auditFurther } from "../audit/audit-further.ts";
+import { auditFurther, type ResultCheck } from "../audit/audit-further.ts";
+import { reportAudit, uncachedPlace, waitForClean } from "../audit/live.ts";
+import type { SignatureOptions } from "../audit/signatures.ts";
 import { auditText, placeOf, trustedDigests } from "../audit/standalone/index.ts";
 import { providedByProject } from "../runs/provided-by-project.ts";
 
@@ -8,23 +10,32 @@ export type AuditOptions = {
   readonly rerun: boolean;
   readonly manifest: string | undefined;
   readonly execution: string | undefined;
-  readonly format: "text" | "json";
+  readonly json: boolean;
+  readonly checks?: readonly ResultCheck[];
+  readonly signatures?: SignatureOptions | undefined;
+  /** For a URL: the minutes for which to repeat the audit, bypassing caches, until it is clean. */
+  readonly wait?: number | undefined;
+  /** In GitHub Actions, also writes annotations and a job summary. */
+  readonly annotate?: boolean;
 };
 
-/** Checks a published folder or address, prints what it found, and returns the exit status. */
-export async function audit(typed: string, options: AuditOptions): Promise<number> {
-  const { rerun, format } = options;
+/** Audits a published directory or URL, prints the report, and returns the exit code. */
+export async function audit(location: string, options: AuditOptions): Promise<number> {
+  const { rerun, json, checks = [], signatures, wait, annotate = false } = options;
   const digests = trustedDigests(options);
-  if (typeof digests === "string") throw new CannotRun(`audit: ${digests}`);
-  const report = await auditFurther(await placeOf(typed), {
-    provided: await providedByProject(),
-    checks: [],
-    rerun,
-    digests,
-    signatures: undefined,
-    tell: complain,
-  });
-  const json = `${JSON.stringify(report, null, 2)}\n`;
-  process.stdout.write(format === "json" ? json : auditText(report));
+  if (typeof digests === "string") throw new CannotRun(digests);
+  if (wait !== undefined && !/^https?:/.test(location)) {
+    throw new CannotRun("--wait needs a URL. To audit a directory, leave it out.");
+  }
+  const provided = await providedByProject();
+  const started = Date.now();
+  const once = async (attempt: number) => {
+    const stamp = `${started}-${attempt}`;
+    const copy = wait === undefined ? await placeOf(location) : uncachedPlace(location, stamp);
+    return auditFurther(copy, { provided, checks, rerun, digests, signatures, tell: complain });
+  };
+  const report = await waitForClean(once, { minutes: wait ?? 0, tell: complain });
+  process.stdout.write(json ? `${JSON.stringify(report, null, 2)}\n` : auditText(report));
+  if (annotate) await reportAudit(report);
   return report.status;
 }

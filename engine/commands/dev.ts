@@ -31,6 +31,6 @@ export async function dev(): Promise<number> {
       complain(problem instanceof Error ? problem.message : String(problem));
     }
   });
-  say(`${manifest.runs.length} runs are up to date. Waiting for changes; Ctrl+C ends it.`);
+  say(`${manifest.runs.length} runs are up to date. Watching for changes. Press Ctrl+C to stop.`);
   return new Promise(() => undefined);
 }

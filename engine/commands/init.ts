@@ -7,19 +7,19 @@ import { encodeManifest } from "@receipts/formats/engine/manifest.ts";
 import { artifactsFolder, manifestPath } from "../project.ts";
 
 const next = `
-A run is a command whose result you want to show. Type it as you always do, after its name:
+Next, add a run: an ID, then the command whose result you want to publish.
 
   receipts add cities/people -- python3 people.py cities.csv
 
-Then \`receipts accept\` accepts the result, and \`receipts rerun\` says from then on when it changes.`;
+Accept its result with \`receipts accept\`. After that, \`receipts rerun\` fails if the result changes.`;
 
 /** Makes this folder a project: an empty manifest, and results left out of git. */
 export async function init(): Promise<number> {
   const here = process.cwd();
   const manifest = path.join(here, manifestPath);
-  if (existsSync(manifest)) throw new CannotRun(`init: ${manifestPath} is there already.`);
+  if (existsSync(manifest)) throw new CannotRun(`init: ${manifestPath} already exists.`);
   await writeFile(manifest, encodeManifest({ schema: "receipts.manifest/1", runs: [] }));
-  say(`made     ${manifestPath}`);
+  say(`created  ${manifestPath}`);
   const ignored = path.join(here, ".gitignore");
   const before = existsSync(ignored) ? readFileSync(ignored, "utf8") : "";
   const lines = [`${artifactsFolder}/`, "build/"].filter(
@@ -28,7 +28,7 @@ export async function init(): Promise<number> {
   if (lines.length > 0) {
     const start = before === "" || before.endsWith("\n") ? before : `${before}\n`;
     await writeFile(ignored, `${start}${lines.join("\n")}\n`);
-    say(`${before === "" ? "made    " : "changed "} .gitignore`);
+    say(`${before === "" ? "created " : "updated "} .gitignore`);
   }
   say(next);
   return 0;

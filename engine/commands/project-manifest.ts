@@ -8,7 +8,7 @@ import { readManifest, UnreadableManifest } from "../runs/manifest-file.ts";
 export async function projectManifest(): Promise<Manifest> {
   if (!existsSync(inRoot(manifestPath))) {
     throw new CannotRun(
-      `there is no ${manifestPath} here or in a folder above: receipts init makes one.`,
+      `no ${manifestPath} in this directory or its parents. Run \`receipts init\` to create one.`,
     );
   }
   try {

@@ -15,7 +15,7 @@ function refuseToReplace(target: string, typed: string): void {
   );
   if (taken === undefined) return;
   throw new CannotRun(
-    `publish: ${path.join(typed, taken)} is there already and would be replaced. Name another folder, such as ${path.join(typed, "receipts")}.`,
+    `publish: ${path.join(typed, taken)} already exists and would be replaced. Choose another directory, such as ${path.join(typed, "receipts")}.`,
   );
 }
 
@@ -28,7 +28,7 @@ export async function publish(folder: string): Promise<number> {
     const rerun = await refresh({ all: true, log: say });
     const { files, bytes } = await publishInto(path.resolve(folder), rerun, { startedOn });
     say(`${files} files, ${Math.ceil(bytes / 1024)} kB in ${folder}`);
-    say(`Anyone can check them: node ${path.join(folder, "audit.mjs")}`);
+    say(`To audit them: node ${path.join(folder, "audit.mjs")}`);
     return 0;
   } catch (error) {
     if (!(error instanceof ResultMismatchError)) throw error;

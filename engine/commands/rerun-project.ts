@@ -2,23 +2,38 @@ import { CannotRun } from "@receipts/command-line/world.ts";
 import { mayReuse } from "../index.ts";
 import { manifestPath } from "../project.ts";
 import { providedByProject } from "../runs/provided-by-project.ts";
+import { readShard } from "../runs/selection.ts";
 import { projectManifest } from "./project-manifest.ts";
 import { rerun } from "./rerun.ts";
 
-type Options = { readonly all: boolean; readonly twice: boolean; readonly json: boolean };
+type Options = {
+  readonly all: boolean;
+  readonly twice: boolean;
+  readonly json: boolean;
+  /** A part of the runs, as typed: `2/3`. */
+  readonly shard?: string | undefined;
+  readonly save?: string | undefined;
+  readonly builder?: string | undefined;
+};
 
 /** Executes a project's changed runs, or all of them, and returns the exit status. */
 export async function rerunProject(
   only: string | undefined,
-  { all, twice, json }: Options,
+  { all, twice, json, shard: typed, save, builder }: Options,
 ): Promise<number> {
+  const shard = typed === undefined ? undefined : readShard(typed);
+  if (typed !== undefined && shard === undefined) {
+    throw new CannotRun(`--shard takes I/N with I from 1 to N, such as 2/3, not "${typed}".`);
+  }
   const { runs } = await projectManifest();
   if (runs.length === 0) {
-    throw new CannotRun(`${manifestPath} has no runs yet: receipts add ID -- COMMAND … adds one.`);
+    throw new CannotRun(
+      `${manifestPath} has no runs. Add one with \`receipts add ID -- COMMAND …\`.`,
+    );
   }
   const reuse = !all && !twice && mayReuse(process.env);
   return rerun(
-    { only, shard: undefined },
-    { provided: await providedByProject(), twice, json, reuse },
+    { only, shard },
+    { provided: await providedByProject(), twice, json, reuse, save, builder },
   );
 }

@@ -18,8 +18,8 @@ type Options = {
   readonly json: boolean;
   /** Reuses the last results of runs whose inputs have not changed. */
   readonly reuse?: boolean;
-  readonly save?: string;
-  readonly builder?: string;
+  readonly save?: string | undefined;
+  readonly builder?: string | undefined;
 };
 
 /** Executes the selected rows, prints the verdict on each, and returns the exit status. */
@@ -30,7 +30,7 @@ export async function rerun(
   const { manifest } = await readManifest();
   const ids = manifest.runs.map(({ id }) => id);
   if (selected(ids, { ...selection, shard: undefined }).length === 0) {
-    complain(`no run is called ${selection.only ?? ""}; deploy-manifest.json lists them`);
+    complain(`No run matches "${selection.only ?? ""}". See deploy-manifest.json for the run IDs.`);
     return 2;
   }
   const taken = selected(ids, selection);
@@ -55,18 +55,18 @@ export async function rerun(
   const open = [...done.executions.values()].filter(({ guard }) => guard === "folder").length;
   if (open > 0) {
     tell(
-      `${open} ran in an empty folder without a sandbox: bubblewrap (bwrap) does not work here.`,
+      `${open} ${open === 1 ? "run was" : "runs were"} not sandboxed: bubblewrap (bwrap) is not available on this machine.`,
     );
   }
   if (canPublish(judged) && !sameText) {
     tell(
-      "deploy-manifest.json is not in canonical form: `npx --no -- receipts accept` rewrites it.",
+      "deploy-manifest.json is not in canonical form. Run `npx --no -- receipts accept` to rewrite it.",
     );
   }
   const stale = await checkMarkedFiles(done, { write: false });
   for (const sentence of stale) tell(sentence);
   if (stale.length > 0)
-    tell("`npx --no -- receipts accept` writes the figures of Markdown files anew.");
+    tell("Run `npx --no -- receipts accept` to update the figures in Markdown files.");
   if (json) process.stdout.write(encodeRerunReport(report));
   return canPublish(judged) && sameText && stale.length === 0 ? 0 : 1;
 }

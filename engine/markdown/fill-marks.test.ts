@@ -33,10 +33,10 @@ test.for([
 
 test.for([
   ["people.json /towns", "people.json has cities, people, names"],
-  ["people.json /people/0", "people.json at /people has no value but 1818353"],
+  ["people.json /people/0", "people.json at /people has only the value 1818353"],
   ["people.json /names", "people.json at /names has 2 entries, from /0 on"],
   ["table.csv /5/share", "table.csv has 2 entries, from /0 on"],
-  ["no.json /a", "there is no result no.json"],
+  ["no.json /a", "the run has no output no.json"],
 ] as const)("%s leads nowhere, and is left as it is", ([place, sentence]) => {
   const text = `\n<!-- receipts cities/people ${place} -->1<!-- /receipts -->`;
   expect(filled(text)).toEqual({

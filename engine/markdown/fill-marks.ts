@@ -67,7 +67,7 @@ function shownIn(
   bytes: Uint8Array | undefined,
   pointer: string | undefined,
 ): ResultValue {
-  if (bytes === undefined) return { ok: false, why: `there is no result ${file}` };
+  if (bytes === undefined) return { ok: false, why: `the run has no output ${file}` };
   if (pointer !== undefined) return resultValue(file, bytes, pointer);
   const text = new TextDecoder().decode(bytes);
   if (!/\.[ct]sv$/.test(file))

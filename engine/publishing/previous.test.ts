@@ -213,7 +213,7 @@ describe("the history", () => {
 
   test.for([
     [404, undefined],
-    [503, "the host answers 503"],
+    [503, "the server returned HTTP 503"],
   ] as const)("a host that answers %s", async ([status, message]) => {
     const server = createServer((_, response) => response.writeHead(status).end());
     await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));

@@ -59,11 +59,15 @@ export async function readPrevious(
   const manifest = read(
     "deploy-manifest.json",
     () => decodeDeployedManifest(manifestBytes.toString("utf8")),
-    "nothing is said of what changed since",
+    "changes since that deploy are not shown",
   );
   const history =
     historyBytes &&
-    read("history.json", () => decodeHistory(historyBytes.toString("utf8")), "it begins anew");
+    read(
+      "history.json",
+      () => decodeHistory(historyBytes.toString("utf8")),
+      "the history starts over",
+    );
   return {
     place,
     sha256: sha256(manifestBytes),
@@ -83,7 +87,7 @@ async function readOr(
       return bytes === undefined ? undefined : Buffer.from(bytes);
     } catch (cause) {
       const why = cause instanceof Error ? cause.message : String(cause);
-      const message = `the previous deploy does not answer: ${place.address}${name}: ${why}; build again later, or without --previous, which begins the history anew`;
+      const message = `cannot fetch the previous deploy: ${place.address}${name}: ${why}. Retry later, or build without --previous to start a new history.`;
       if (tried === triesMax) throw new NoAnswer(message, { cause });
       await setTimeout(pause * 1000);
     }

@@ -11,14 +11,18 @@ type Reference = { readonly "@id": string };
 
 /** The metadata files of every published folder: name, title and media type. */
 const ownFiles = [
-  ["deploy-manifest.json", "What was run on what, with digests", "application/json"],
-  ["SHA256SUMS", "Digests of everything that is the same in every build", "text/plain"],
-  ["audit.mjs", "A program that checks a copy of this site", "text/javascript"],
+  [
+    "deploy-manifest.json",
+    "Manifest of runs, with the digests of their inputs and outputs",
+    "application/json",
+  ],
+  ["SHA256SUMS", "Checksums of all reproducible files", "text/plain"],
+  ["audit.mjs", "Audit program for a published copy", "text/javascript"],
 ] as const;
 
 /** Metadata files that only some projects publish. */
 const furtherFiles = [
-  ["second_opinion.py", "A program that adds the results up again", "text/x-python"],
+  ["second_opinion.py", "Independent checker for the results", "text/x-python"],
 ] as const;
 
 const license = "https://spdx.org/licenses/MIT";
@@ -58,8 +62,7 @@ export function roCrateText(
       "@id": "./",
       "@type": "Dataset",
       name,
-      description:
-        "Results that programs gave over published sources, with the digest of each file.",
+      description: "Outputs computed from the published inputs, with the digest of each file.",
       datePublished: execution.finishedOn,
       license: { "@id": license },
       conformsTo: { "@id": profile },

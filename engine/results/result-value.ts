@@ -12,7 +12,10 @@ export type ResultValue =
  */
 export function resultValue(name: string, bytes: Uint8Array, pointer: string): ResultValue {
   if (pointer !== "" && !pointer.startsWith("/")) {
-    return { ok: false, why: `a place begins with a slash, such as /0/people; this is ${pointer}` };
+    return {
+      ok: false,
+      why: `"${pointer}" is not a JSON pointer. Start it with a slash, such as /0/people`,
+    };
   }
   const document = readResult(name, bytes);
   const value = valueAt(document, pointer);
@@ -41,7 +44,7 @@ export function tableOf(name: string, text: string): readonly (readonly string[]
   const split = splitRows(text, separatorOf(text));
   if (!split.ok) {
     const { code, row } = split.problem;
-    const why = code === "quote" ? "has quotes that are not in place" : "is one too many";
+    const why = code === "quote" ? "has a misplaced quote" : "exceeds the row limit";
     throw new Error(`${name}: row ${row} ${why}`);
   }
   return split.value.filter((cells) => cells.some((cell) => cell !== ""));
@@ -61,7 +64,7 @@ const namesShown = 12;
 /** Describes an array by its length and an object by its keys, for an error message. */
 function contentOf(value: unknown): string {
   if (Array.isArray(value)) return `${value.length} entries, from /0 on`;
-  if (typeof value !== "object" || value === null) return `no value but ${JSON.stringify(value)}`;
+  if (typeof value !== "object" || value === null) return `only the value ${JSON.stringify(value)}`;
   const names = Object.keys(value);
   const shown = names.slice(0, namesShown).join(", ");
   return `${shown}${names.length > namesShown ? " …" : ""}`;

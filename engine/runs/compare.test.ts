@@ -98,11 +98,11 @@ describe("an execution that did not end as declared has failed", () => {
 
   test("what it said last is part of the message", async () => {
     const silent = await judge(row, { ...execution, exitCode: 2 }, manifestText);
-    expect(silent.findings[0]?.message).toMatch(/2 where 1 is declared$/);
+    expect(silent.findings[0]?.message).toMatch(/2, expected 1$/);
     expect([silent.exitCode, silent.row.exitCode]).toEqual([2, 1]);
     const said = { ...execution, exitCode: 2, stderr: Buffer.from("evenly: no such file\n") };
     const { findings } = await judge(row, said, manifestText);
-    expect(findings[0]?.message).toMatch(/2 where 1 is declared:\nevenly: no such file$/);
+    expect(findings[0]?.message).toMatch(/2, expected 1:\nevenly: no such file$/);
   });
 });
 

@@ -49,7 +49,7 @@ export async function judge(run: Run, execution: Execution, manifestText: string
     ({ digest }) => digest === undefined,
   );
   if (isNew) {
-    const message = `nothing is accepted for this run yet: look at ${path.posix.join("artifacts", run.id)}/, then \`npx --no -- receipts accept ${run.id}\``;
+    const message = `has no accepted result yet. Review ${path.posix.join("artifacts", run.id)}/, then run \`npx --no -- receipts accept ${run.id}\``;
     return { ...ran, verdict: "unknown", findings: [finding("process", run.id, message)] };
   }
   const findings = [
@@ -72,7 +72,7 @@ export async function heldToAccepted(judged: Judged): Promise<Judged> {
   if (wrong.length === 0) return judged;
   const findings = wrong.map((file) => {
     const path = acceptedPath(judged.row, file);
-    const message = `is what ${manifestPath} pins, but ${path} is not: it was edited, or not taken in`;
+    const message = `matches ${manifestPath}, but ${path} does not: that file was edited or is missing`;
     return { ...finding("product", file, message), source: { path, line: 1 } };
   });
   return { ...judged, verdict: "bad", findings };
@@ -89,7 +89,7 @@ export function judgeUnavailable(
 ): Judged {
   const said = finding("requires", run.requires.join(", "), reason);
   if (accepted === undefined) {
-    const message = "no result was accepted for this run that could be shown in its place";
+    const message = "has no accepted result to show instead";
     return { row: run, verdict: "unknown", findings: [said, finding("process", run.id, message)] };
   }
   const read = run.materials.map(({ name }) => ({ name, digest: digestOf(materials.get(name)) }));
@@ -115,16 +115,16 @@ export function judgeSecond(judged: Judged, first: Execution, second: Execution)
     const other = others.get(file) ?? Buffer.of();
     if (bytes.equals(other)) return [];
     const { line, ...places } = differencesBetween(bytes, other);
-    const message = `differs from line ${line} on in a second execution in another folder, time zone and locale, with folder listings reversed`;
+    const message = `differs at line ${line} in a second execution with a different directory, time zone, locale and listing order`;
     const digests = { accepted: sha256(bytes), actual: sha256(other) };
     return [{ ...finding("process", file, message), ...places, ...digests }];
   });
   if (first.exitCode !== second.exitCode) {
-    const message = `ended with ${first.exitCode}, and in other surroundings with ${second.exitCode}`;
+    const message = `exited with code ${first.exitCode}, but with ${second.exitCode} in the second execution`;
     findings.push(finding("exit", judged.row.command[0], message));
   }
   for (const name of second.undeclared.filter((each) => !first.undeclared.includes(each))) {
-    findings.push(finding("product", name, "written in other surroundings, but not declared"));
+    findings.push(finding("product", name, "is undeclared (second execution only)"));
   }
   if (findings.length === 0) return judged;
   return { ...judged, verdict: "fail", findings: [...judged.findings, ...findings] };
@@ -147,20 +147,20 @@ function faultsOf(run: Run, execution: Execution): readonly Finding[] {
       finding(
         "exit",
         run.command[0],
-        `ended with ${exitCode} where ${run.exitCode} is declared${last === "" ? "" : `:\n${last}`}`,
+        `exited with code ${exitCode}, expected ${run.exitCode}${last === "" ? "" : `:\n${last}`}`,
       ),
     );
   }
   for (const { name } of run.products) {
     if (!execution.products.has(name)) {
-      faults.push(finding("product", name, "declared, but not written"));
+      faults.push(finding("product", name, "is declared, but was not written"));
     }
   }
   for (const name of execution.undeclared) {
-    faults.push(finding("product", name, "written, but not declared as a product"));
+    faults.push(finding("product", name, "was written, but is not declared"));
   }
   if (execution.stderr.includes("ERR_ACCESS_DENIED")) {
-    faults.push(finding("process", run.command[0], "touched a file that no material declares"));
+    faults.push(finding("process", run.command[0], "accessed an undeclared input"));
   }
   return faults;
 }
@@ -178,7 +178,7 @@ function changed(
   return accepted.flatMap((before, index) => {
     const after = actual[index];
     if (before.digest?.sha256 === after?.digest?.sha256) return [];
-    const message = part === "material" ? "is not the text that was accepted" : "changed";
+    const message = part === "material" ? "differs from the accepted version" : "changed";
     return [
       {
         ...finding(part, before.name, message),

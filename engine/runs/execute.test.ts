@@ -48,8 +48,12 @@ async function verdictOf(body: string, accepted: Run = run) {
 
 describe("a run is one process that can reach its materials and nothing else", () => {
   test.for([
-    ["ends otherwise than declared", `${writesOut} process.exit(3)`, "ended with 3 where 0"],
-    ["leaves a product out", "", "declared, but not written"],
+    [
+      "ends otherwise than declared",
+      `${writesOut} process.exit(3)`,
+      "exited with code 3, expected 0",
+    ],
+    ["leaves a product out", "", "is declared, but was not written"],
     ["writes a file more", `${writesOut} fs.writeFileSync("more.txt", "")`, "not declared"],
     ["changes a material", `${writesOut} fs.writeFileSync("package.json", "")`, "not declared"],
     [

@@ -40,7 +40,7 @@ function differing(id: string, places: number): Judged {
 test.for([
   [1, 1, undefined],
   [20, 20, undefined],
-  [23, 20, "    and 3 more places"],
+  [23, 20, "    and 3 more differences"],
 ] as const)(
   "of %i places that differ %i are told, the first ones, and how many more there are",
   (row) => {
@@ -49,7 +49,7 @@ test.for([
     expect(lines.slice(0, 3)).toEqual([
       "bad: a/b",
       "  cd content && npx --no -- evenly verify-ledger",
-      "  accepted/out.json:4: product out.json changed",
+      "  accepted/out.json:4: output out.json changed",
     ]);
     const pointers = lines.filter((line) => line.startsWith("    /"));
     expect(pointers).toHaveLength(told);

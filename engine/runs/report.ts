@@ -7,6 +7,16 @@ const digestShown = 12;
 /** A workflow shows ten annotations a step; the last one says how many more there are. */
 const annotationsMax = 9;
 
+/** The terms that messages use for the JSON values of `part`. */
+const partNames: Readonly<Record<Finding["part"], string>> = {
+  material: "input",
+  product: "output",
+  byproduct: "output",
+  exit: "command",
+  process: "run",
+  requires: "requirement",
+};
+
 /** Returns a line such as `5 runs, 4 good, 1 bad`. */
 export function tally(judged: readonly Judged[]): string {
   const counts = new Map<string, number>();
@@ -18,9 +28,7 @@ export function tally(judged: readonly Judged[]): string {
   });
   const all = [`${judged.length} ${judged.length === 1 ? "run" : "runs"}`, ...parts].join(", ");
   const reused = judged.filter(({ isReused }) => isReused === true).length;
-  return reused === 0
-    ? all
-    : `${all}; ${reused} not executed again: nothing they depend on changed`;
+  return reused === 0 ? all : `${all}; ${reused} cached`;
 }
 
 /** Tells whether every run is good or unavailable. A deploy has no unavailable runs: there they fail. */
@@ -42,7 +50,7 @@ export function explanation({ row, verdict, findings }: Judged): string {
   const lines = [`${verdict}: ${row.id}`, `  ${typedCommand(row)}`];
   for (const finding of findings) lines.push(...findingLines(finding));
   if (verdict === "bad" && !findings.some(({ part }) => part === "requires")) {
-    lines.push(`  If this is what you meant: npx --no -- receipts accept ${row.id}`);
+    lines.push(`  To accept this change: npx --no -- receipts accept ${row.id}`);
   }
   return lines.join("\n");
 }
@@ -50,7 +58,7 @@ export function explanation({ row, verdict, findings }: Judged): string {
 function findingLines(finding: Finding): readonly string[] {
   const { part, name, message, source, differences, differing, accepted, actual } = finding;
   const at = source === undefined ? "" : `${source.path}:${source.line}: `;
-  const lines = [`  ${at}${part} ${name} ${message}`];
+  const lines = [`  ${at}${partNames[part]} ${name} ${message}`];
   if (accepted !== undefined || actual !== undefined) {
     lines.push(
       `    accepted sha256 ${accepted ?? "none"}`,
@@ -63,7 +71,7 @@ function findingLines(finding: Finding): readonly string[] {
     );
   }
   if (differing > differences.length) {
-    lines.push(`    and ${differing - differences.length} more places`);
+    lines.push(`    and ${differing - differences.length} more differences`);
   }
   return lines;
 }
@@ -79,7 +87,7 @@ export async function reportToWorkflow(judged: readonly Judged[]): Promise<void>
   );
   for (const { row, finding } of annotations.slice(0, annotationsMax)) {
     core.error(findingLines(finding).join("\n"), {
-      title: `${row.id}: ${finding.part} ${finding.name}`,
+      title: `${row.id}: ${partNames[finding.part]} ${finding.name}`,
       ...(finding.source === undefined
         ? {}
         : { file: finding.source.path, startLine: finding.source.line }),
@@ -91,7 +99,7 @@ export async function reportToWorkflow(judged: readonly Judged[]): Promise<void>
   core.setOutput("tally", tally(judged));
   core.summary.addHeading("Runs", 2).addRaw(`${tally(judged)}\n`);
   core.summary.addTable([
-    ["run", "verdict", "products"].map((data) => ({ data, header: true })),
+    ["run", "verdict", "outputs"].map((data) => ({ data, header: true })),
     ...judged.map(({ row, verdict }) => [
       row.id,
       verdict,

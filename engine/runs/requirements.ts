@@ -25,7 +25,7 @@ export function noRequirements(): Requirements {
   return {
     async provide({ requires: [first] }, work) {
       if (first === undefined) return work({});
-      throw new Unavailable(`nothing here provides ${first}`);
+      throw new Unavailable(`${first} is required, but the project does not provide it`);
     },
     close: () => undefined,
   };

@@ -24,6 +24,6 @@ test("a run whose result depends on its surroundings fails in strange ones alone
   const { judged } = await rerunOne(plain.judged.row, { ...context, elsewhere: true });
   expect(judged.verdict).toBe("fail");
   expect(judged.findings.map(({ name, message }) => `${name} ${message}`)).toContainEqual(
-    expect.stringContaining("stdout.txt differs from line 1 on in a second execution"),
+    expect.stringContaining("stdout.txt differs at line 1 in a second execution"),
   );
 });

@@ -31,10 +31,10 @@ export function checkTools({ tools = [] }: Pick<Run, "tools">): void {
   for (const { name, version } of tools) {
     const installed = installedVersion(name);
     if (installed === undefined) {
-      throw new Unavailable(`${name} ${version} is needed, and this machine has no ${name}`);
+      throw new Unavailable(`${name} ${version} is required, but it is not installed`);
     }
     if (!startsWith(installed, version)) {
-      throw new Unavailable(`${name} ${version} is needed, and this machine has ${installed}`);
+      throw new Unavailable(`${name} ${version} is required, but ${installed} is installed`);
     }
   }
 }

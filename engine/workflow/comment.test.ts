@@ -108,7 +108,7 @@ describe("a comment is refused", () => {
     await begin({
       failures: [{ verb: "GET", status: 403, headers: { "x-ratelimit-remaining": "0" } }],
     });
-    expect((await refusal(write("one"))).message).toContain("no requests left");
+    expect((await refusal(write("one"))).message).toContain("reached its rate limit");
   });
 
   test("when it is longer than GitHub takes", async () => {

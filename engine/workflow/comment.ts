@@ -65,8 +65,8 @@ export function whyRefused(
   { isFromFork, isDependabot }: { readonly isFromFork: boolean; readonly isDependabot: boolean },
 ): string {
   if (status !== 403 && status !== 404) return message;
-  if (isFromFork) return "GitHub lets the workflow of a fork's pull request only read.";
-  if (isDependabot) return "GitHub lets a workflow that Dependabot starts only read.";
+  if (isFromFork) return "GitHub gives pull requests from forks a read-only token.";
+  if (isDependabot) return "GitHub gives workflows started by Dependabot a read-only token.";
   return `The job needs \`permissions: pull-requests: write\`. ${message}`;
 }
 
@@ -128,7 +128,7 @@ async function ask(
     })
     .then(async (response) => ({ message: response.message, text: await response.readBody() }))
     .catch((error: unknown) => {
-      throw new Retryable(0, `${api} did not answer: ${String(error)}`, waitSeconds.failed);
+      throw new Retryable(0, `${api} did not respond: ${String(error)}`, waitSeconds.failed);
     });
   const { statusCode: status = 0, headers } = message;
   if (status >= 200 && status < 300) {
@@ -139,7 +139,7 @@ async function ask(
   const limited = headers["retry-after"] ?? (status === 429 ? waitSeconds.limited : undefined);
   if (limited !== undefined) throw new Retryable(status, said, Number(limited));
   if (headers["x-ratelimit-remaining"] === "0" && status === 403) {
-    throw new Refused(status, `${said}; this token has no requests left for now`);
+    throw new Refused(status, `${said}; this token has reached its rate limit`);
   }
   if (status >= 500) throw new Retryable(status, said, waitSeconds.failed);
   throw new Refused(status, said);

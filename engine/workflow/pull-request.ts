@@ -30,12 +30,13 @@ export async function pullRequest({
 } = {}): Promise<number> {
   if (environment["GITHUB_EVENT_NAME"] === "pull_request_target") {
     throw new CannotRun(
-      "pull-request: for pull_request_target, a stranger's programs would run beside a token that may write. Use `on: pull_request`.",
+      "pull-request: pull_request_target would run untrusted code with a token that has write access. Use `on: pull_request`.",
     );
   }
   const event = pullRequestOf(environment);
   const status = await rerunProject(undefined, { all: true, twice: true, json: false });
-  if (event === undefined) say("This workflow runs for no pull request: nothing is compared.");
+  if (event === undefined)
+    say("This event is not a pull request, so there is no base commit to compare with.");
   else await show(await resultsOf(event), event, environment);
   return status;
 }
@@ -48,8 +49,8 @@ async function resultsOf(event: PullRequest): Promise<Results> {
     return { commit: event.headCommit, runs, changes };
   } catch (error) {
     const reason = error instanceof Error ? error.message.trim() : String(error);
-    const unknown = `${reason}. With \`fetch-depth: 2\`, the checkout has the commit to compare with.`;
-    core.warning(`What this pull request changes is not known: ${unknown}`);
+    const unknown = `${reason}. Check out with \`fetch-depth: 2\` so that the base commit is available.`;
+    core.warning(`Cannot compare with the base commit: ${unknown}`);
     return { commit: event.headCommit, runs, changes: { unknown } };
   }
 }

@@ -37,7 +37,7 @@ test.for([
   for (const max of [3000, 8000, 40_000, lengthOf(whole) - 1]) {
     const text = resultsText(results, { max, lengthOf, more: "in the summary" });
     expect(lengthOf(text)).toBeLessThanOrEqual(max);
-    expect(text).toMatch(/No room here for `many\/run-\d+`.* in the summary\n$/);
+    expect(text).toMatch(/Omitted for length: `many\/run-\d+`.* in the summary\.\n$/);
   }
 });
 

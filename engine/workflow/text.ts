@@ -67,7 +67,7 @@ export function resultsText(results: Results, { max, lengthOf, more }: Room): st
 
 function ranText({ commit, runs }: Results): readonly string[] {
   const troubled = runs.filter(({ verdict }) => verdict !== "good");
-  const ran = `At ${commit.slice(0, 7)}, ${runs.length - troubled.length} of ${runs.length} runs gave again what is accepted.`;
+  const ran = `At ${commit.slice(0, 7)}, ${runs.length - troubled.length} of ${runs.length} runs match their accepted results.`;
   const lines = troubled.slice(0, namedMax).map(({ id, verdict, findings: [first] }) => {
     const reason =
       first === undefined
@@ -82,14 +82,16 @@ function ranText({ commit, runs }: Results): readonly string[] {
 
 function changesLine(changes: Results["changes"]): string {
   if ("unknown" in changes)
-    return `What changes is not known: ${text(cut(changes.unknown, messageMax))}`;
+    return `Cannot compare with the base commit: ${text(cut(changes.unknown, messageMax))}`;
   return changes.length === 0
-    ? "No accepted result changes."
-    : `What is accepted changes. ${tallyOf(changes)}`;
+    ? "No accepted results changed."
+    : `Accepted results changed. ${tallyOf(changes)}`;
 }
 
 function leftOutLine(ids: readonly string[], more: string): string {
   const named = ids.slice(0, namedMax).map(code).join(", ");
   const rest = ids.length > namedMax ? ` and ${ids.length - namedMax} more` : "";
-  return ids.length === 0 ? "" : `No room here for ${named}${rest} ${more}`.trimEnd();
+  return ids.length === 0
+    ? ""
+    : `Omitted for length: ${named}${rest}${more === "" ? "" : `. Details are ${more}.`}`.trimEnd();
 }

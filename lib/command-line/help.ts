@@ -23,7 +23,7 @@ export function helpOf<More extends object>(path: readonly Command<More>[]): str
     ["Commands", commands.map((it) => [commandText(it), it.about])],
   ];
   const usage = [
-    ...path.map(({ name }) => name),
+    ...path.map(({ name, typedAs }) => typedAs ?? name),
     "[options]",
     ...(commands.length === 0 ? [] : [run === undefined ? "<command>" : "[command]"]),
     operandsText(operands),

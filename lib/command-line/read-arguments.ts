@@ -204,8 +204,9 @@ function meant(word: string, names: readonly string[]): string {
 
 function refuse<More extends object>({ path }: Read<More>, why: string): Asked<More> {
   const name = path.map((command) => command.name).join(" ");
+  const typed = path.map((command) => command.typedAs ?? command.name).join(" ");
   const end = why.endsWith("?") ? "" : ".";
-  return { asks: "nothing", why: `${name}: ${why}${end}\nRun \`${name} --help\` for usage.\n` };
+  return { asks: "nothing", why: `${name}: ${why}${end}\nRun \`${typed} --help\` for usage.\n` };
 }
 
 function lastOf<Item>(items: readonly Item[]): Item {

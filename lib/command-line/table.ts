@@ -10,12 +10,15 @@ export type Program<More extends object = object> = {
   /** One sentence. */
   readonly about: string;
   /** What help says after the list of commands. */
-  readonly notes?: string;
+  readonly notes?: string | undefined;
   readonly commands: readonly Command<More>[];
-};
+  // A program that is a single command, such as an npm script, has these as well.
+} & Partial<Pick<Command<More>, "operands" | "flags" | "run" | "typedAs">>;
 
 export type Command<More extends object = object> = {
   readonly name: string;
+  /** What help shows in place of the name, such as `npm run rerun --`. */
+  readonly typedAs?: string;
   readonly about: string;
   readonly notes?: string | undefined;
   readonly operands: Operands;

@@ -26,8 +26,7 @@ export function operandsText(operands: Operands): string {
 
 /** Returns the program itself as the group of its commands. */
 export function topOf<More extends object>(program: Program<More>): Command<More> {
-  const { name, about, notes, commands } = program;
-  return { name, about, notes, commands, operands: {}, flags: {} };
+  return { operands: {}, flags: {}, ...program };
 }
 
 /** The flags that every program has. */

@@ -1,10 +1,10 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
-import type { ResultCheck } from "receipts/audit/audit-further.ts";
-import { artifactName, problem, readPublished, writeInto } from "receipts/audit/published-copy.ts";
+import type { ResultCheck } from "receipts/audit/index.ts";
+import { artifactName, problem, readPublished, writeInto } from "receipts/audit/index.ts";
 import type { Problem, PublishedCopy } from "receipts/audit/standalone/index.ts";
-import { execute, plainSurroundings } from "receipts/runs/execute.ts";
-import type { Program } from "receipts/runs/starting/program.ts";
-import { type Provided, programsOf } from "receipts/runs/starting/provided.ts";
+import { execute, plainSurroundings } from "receipts/runs/index.ts";
+import type { Program } from "receipts/runs/starting/index.ts";
+import { type Provided, programsOf } from "receipts/runs/starting/index.ts";
 
 /** The schemas of documents that carry a certificate. */
 const certified: readonly unknown[] = ["yichus.admission/1", "yichus.admission/2"];
@@ -46,7 +46,7 @@ async function verifyCertificates(
     });
     if (exitCode === 0) continue;
     const said = `${stdout}${stderr}`.trim();
-    const sentence = `${artifact} does not hold by itself:\n${said}`;
+    const sentence = `${artifact} has an invalid certificate:\n${said}`;
     problems.push(problem("wrong certificate", artifact, sentence));
   }
   return problems;

@@ -3,13 +3,11 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "nod
 import os from "node:os";
 import path from "node:path";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
-import { auditFurther } from "receipts/audit/audit-further.ts";
+import { auditFurther } from "receipts/audit/index.ts";
 import { auditText, folderPlace } from "receipts/audit/standalone/index.ts";
-import { publishCopy } from "receipts/publishing/copy.testing.ts";
-import { rowOf } from "receipts/runs/compare.ts";
-import { type Execution, execute } from "receipts/runs/execute.ts";
-import { readManifest } from "receipts/runs/manifest-file.ts";
+import { type Execution, execute, readManifest, rowOf } from "receipts/runs/index.ts";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { publishCopy } from "../../engine/publishing/copy.testing.ts";
 import { inRoot } from "../paths.ts";
 import { provided } from "../programs/provided.ts";
 import { certificateCheck } from "./certificates.ts";
@@ -76,7 +74,7 @@ test("a result that no run gives is found by the rerun, with its place", async (
   const forged = altered(honest, "products", /"searchBound": \d+/, '"searchBound": 1');
   const { status, text } = await auditOf(forged);
   expect(text).toMatch(
-    /other result: admission\/escrow rerun gives other bytes than artifacts\/admission\/escrow\/admission\.json, first at byte \d+; \/searchBound: 1 → \d+\./,
+    /other result: admission\/escrow rerun output differs from artifacts\/admission\/escrow\/admission\.json at byte \d+; \/searchBound: 1 → \d+\./,
   );
   expect(status).toBe(1);
 });
@@ -84,7 +82,7 @@ test("a result that no run gives is found by the rerun, with its place", async (
 test("a source that did not give the result is found by the rerun", async () => {
   const forged = altered(honest, "materials", /"amount": "(\d+)"/, '"amount": "1$1"');
   const { status, text } = await auditOf(forged);
-  expect(text).toContain("other result: admission/escrow rerun gives other bytes than");
+  expect(text).toContain("other result: admission/escrow rerun output differs from");
   expect(status).toBe(1);
 });
 
@@ -102,9 +100,9 @@ test("another exit status, or another output, is found by the rerun", async () =
     stdout: Buffer.concat([honest.stdout, Buffer.from("more\n")]),
   });
   expect(text).toContain(
-    "other result: admission/escrow rerun ends with exit status 0; the manifest gives 1.",
+    "other result: admission/escrow exited with code 0 when rerun; the manifest expects 1.",
   );
-  expect(text).toContain("rerun gives other bytes than artifacts/admission/escrow/stdout.txt");
+  expect(text).toContain("rerun output differs from artifacts/admission/escrow/stdout.txt");
 });
 
 test("a source that is missing leaves the run without a verdict, beside the missing file", async () => {

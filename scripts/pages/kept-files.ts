@@ -2,7 +2,7 @@ import { mkdir, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { decodeExecution, type ExecutionReport } from "@receipts/formats/engine/execution.ts";
 import type { PublishedCopy } from "receipts/audit/standalone/index.ts";
-import { sha256 } from "receipts/runs/differences.ts";
+import { sha256 } from "receipts/runs/index.ts";
 import { madeFiles } from "./made-pages.ts";
 
 /** Files whose names change with their content: a page that is open asks for the ones it was made with. */

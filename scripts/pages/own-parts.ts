@@ -2,7 +2,7 @@ import { readFile } from "node:fs/promises";
 import { documentSchemas } from "@receipts/formats/documents.ts";
 import { schemaTexts } from "@receipts/formats/json/published-schema.ts";
 import { movedSources } from "@receipts/formats/site/moved-sources.ts";
-import type { OwnParts } from "receipts/publishing/publish.ts";
+import type { OwnParts } from "receipts/publishing/index.ts";
 import { inRoot } from "../paths.ts";
 
 /**

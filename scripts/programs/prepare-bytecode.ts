@@ -2,7 +2,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { globSync, mkdtempSync, renameSync, rmSync } from "node:fs";
 import { basename, join } from "node:path";
-import { forShortRuns } from "receipts/runs/starting/node.ts";
+import { forShortRuns } from "receipts/runs/starting/index.ts";
 import { inRoot } from "../paths.ts";
 
 const sample = [

@@ -1,6 +1,5 @@
 import path from "node:path";
-import type { NodeProgram } from "receipts/runs/starting/program.ts";
-import type { Provided } from "receipts/runs/starting/provided.ts";
+import type { NodeProgram, Provided } from "receipts/runs/starting/index.ts";
 import { installations } from "../servers/postgres.ts";
 import { openRequirements } from "../servers/requirements.ts";
 import { bundles, isProgram, programReads } from "./bundle.ts";

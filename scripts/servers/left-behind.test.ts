@@ -15,7 +15,7 @@ import os from "node:os";
 import path from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
-import { readManifest } from "receipts/runs/manifest-file.ts";
+import { readManifest } from "receipts/runs/index.ts";
 import { afterAll, describe, expect, test } from "vitest";
 import { inRoot, root } from "../paths.ts";
 

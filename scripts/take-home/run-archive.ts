@@ -1,7 +1,7 @@
 import { type Run, titleOf } from "@receipts/formats/engine/manifest.ts";
 import { archiveFile, programFile } from "@receipts/formats/site/take-home.ts";
 import { build } from "esbuild";
-import { filesOf, type Outputs } from "receipts/runs/accepted.ts";
+import { filesOf, type Outputs } from "receipts/runs/index.ts";
 import { archiveOf } from "../pack/archive.ts";
 import { inRoot, root } from "../paths.ts";
 import type { ProgramBuild } from "./program-build.ts";

@@ -4,9 +4,9 @@ import os from "node:os";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
 import { encodeManifest, type Run } from "@receipts/formats/engine/manifest.ts";
-import type { State } from "receipts/workflow/mock-github.testing.ts";
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { parse } from "yaml";
+import type { State } from "../../engine/workflow/mock-github.testing.ts";
 import { findActionlint, lintWorkflows } from "../../scripts/actionlint.ts";
 import { runAction } from "../../scripts/workflow/steps.ts";
 import { readAction } from "../../scripts/workflow/workflow-file.ts";
@@ -187,7 +187,7 @@ test("a changed result is shown before and after in one comment, which later pus
   expect(run("words")).toMatchObject({ ok: true, outputs: { needed: "false" } });
   const { comments } = await state();
   expect(comments.length).toBe(1);
-  expect(comments[0]?.body).toContain("No accepted result changes.");
+  expect(comments[0]?.body).toContain("No accepted results changed.");
 });
 
 test("a result that is not the accepted one fails the job, and log and comment name it", async () => {

@@ -48,7 +48,7 @@ describe("one run, when something else than its inputs is changed", () => {
     const name = "accepted/admission/escrow/admission.json";
     const { status, output } = rerunWith(name, (text) => text.replace('"admitted"', '"deferred"'));
     expect(output).toContain("1 run, 1 bad");
-    expect(output).toContain(`is what deploy-manifest.json pins, but ${name} is not`);
+    expect(output).toContain(`matches deploy-manifest.json, but ${name} does not`);
     expect(status).toBe(1);
   });
 
@@ -112,7 +112,7 @@ describe("a changed amount in the sample batch", () => {
     expect(status).toBe(1);
     expect(output).toContain("bad: admission/escrow");
     expect(output).toContain("bad: admission/parity");
-    expect(output).toContain(`material ${batchPath} is not the text that was accepted`);
+    expect(output).toContain(`input ${batchPath} differs from the accepted version`);
     expect(output).toMatch(new RegExp(`/operations/0/input/amount: "${before}" → "${after}"`));
     expect(output).toMatch(
       /accepted\/admission\/escrow\/admission\.json:\d+: product admission\.json changed/,
@@ -125,7 +125,7 @@ describe("a changed amount in the sample batch", () => {
     const inWorkflow = copyOfRepository("workflow", { CI: "true" });
     const { status, output } = inWorkflow.run("accept.ts");
     expect(status).toBe(2);
-    expect(output).toContain("a workflow cannot accept");
+    expect(output).toContain("cannot be accepted in CI");
     expect(readFileSync(path.join(inWorkflow.folder, "deploy-manifest.json"), "utf8")).toBe(
       untouched,
     );
@@ -158,7 +158,7 @@ describe("a changed amount in the sample batch", () => {
     expect([oldLine, newLine]).toEqual([lineIn(accepted[0], before), lineIn(accepted[1], after)]);
     expect(html).not.toMatch(/<(script|link|img)/);
     expect(markdown).toContain(`2 runs: 2 changed, 0 new;`);
-    expect(markdown).toMatch(/\*\*Bands moved\*\*\n\n- keys › A/);
+    expect(markdown).toMatch(/\*\*Changed escrow intervals\*\*\n\n- keys › A/);
     expect(markdown).toContain(
       `| \`/operations/0/input/amount\` | \`"${before}"\` | \`"${after}"\` |`,
     );

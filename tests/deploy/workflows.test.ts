@@ -11,10 +11,10 @@ import {
 } from "node:fs";
 import os from "node:os";
 import path from "node:path";
-import { provenanceType, testResultType } from "receipts/attest/statements.ts";
-import { sha256 } from "receipts/runs/differences.ts";
-import { mark } from "receipts/workflow/comment.ts";
+import { provenanceType, testResultType } from "receipts/publishing/index.ts";
+import { sha256 } from "receipts/runs/index.ts";
 import { afterAll, describe, expect, test } from "vitest";
+import { mark } from "../../engine/workflow/comment.ts";
 import { actionlintPackage, findActionlint, lintWorkflows } from "../../scripts/actionlint.ts";
 import { dryRun } from "../../scripts/workflow/dry-run.ts";
 import { isWanted, runText } from "../../scripts/workflow/steps.ts";

@@ -39,7 +39,7 @@ const manifest: Subject = {
       const isKnown =
         error instanceof ZodError ||
         (error instanceof SyntaxError && /^\d+:\d+: /.test(error.message)) ||
-        (error instanceof Error && error.message.startsWith("two runs are called "));
+        (error instanceof Error && error.message.startsWith("duplicate run ID "));
       must(isKnown, String(error));
       return "refused";
     }

@@ -32,7 +32,7 @@ describe.skipIf(nginx === undefined)("on nginx", () => {
     expect(report.status).toBe(0);
     const kept = report.notChecked.filter(({ gap }) => gap === "kept by the host");
     expect(kept.map(({ sentence }) => sentence)).toEqual([
-      "404.html, which this host keeps to itself, as many do: a folder would have it.",
+      "404.html: this host does not serve it. Audit a directory to check it.",
     ]);
   });
 

@@ -1,6 +1,5 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
-import { acceptedOutputs } from "receipts/runs/accepted.ts";
-import { type Execution, readMaterials } from "receipts/runs/execute.ts";
+import { acceptedOutputs, type Execution, readMaterials } from "receipts/runs/index.ts";
 import { root } from "../../scripts/paths.ts";
 
 /** Returns a row's accepted outputs in the form of a fresh execution. */

@@ -1,6 +1,6 @@
 import { fileURLToPath } from "node:url";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
-import type { Launch, Place } from "./launch.ts";
+import type { Launch, RunDirectories } from "./launch.ts";
 import type { NodeProgram } from "./program.ts";
 
 /**
@@ -35,7 +35,7 @@ function permissionOptions(): readonly string[] {
 }
 
 /** Returns how Node is started so that it reads and writes nothing but what the run is given. */
-export function underPermissions(run: Run, program: NodeProgram, place: Place): Launch {
+export function underPermissions(run: Run, program: NodeProgram, place: RunDirectories): Launch {
   const { folder, surroundings } = place;
   const preload = surroundings.isStrange ? [shuffledListings] : [];
   // Node 22.12 aborts when a path is allowed twice.

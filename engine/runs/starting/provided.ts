@@ -41,7 +41,7 @@ export async function programsOf(
       const [name] = run.command;
       checkTools(run);
       const program = made.get(name)?.program ?? programNamed(name);
-      if (program === undefined) throw new Unavailable(`this machine has no program ${name}`);
+      if (program === undefined) throw new Unavailable(`program ${name} was not found on PATH`);
       return program;
     },
     identityOf: ({ command: [name] }) => made.get(name)?.identity ?? digestOf(programNamed(name)),

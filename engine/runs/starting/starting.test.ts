@@ -104,14 +104,14 @@ describe("a tool that a run declares", () => {
     const programs = await programsOf([run], nothingProvided);
     expect(() => programs.of(run)).toThrow(Unavailable);
     expect(() => checkTools({ tools: [{ name: "no-such-program", version: "1.0" }] })).toThrow(
-      "no-such-program 1.0 is needed, and this machine has no no-such-program",
+      "no-such-program 1.0 is required, but it is not installed",
     );
   });
 
   test("has to have the declared version", () => {
     const installed = installedVersion("python3");
     expect(() => checkTools({ tools: [{ name: "python3", version: "2.7" }] })).toThrow(
-      `python3 2.7 is needed, and this machine has ${installed}`,
+      `python3 2.7 is required, but ${installed} is installed`,
     );
     expect(["3.11", "3.11.4", "3.1"].map((each) => startsWith("3.11.4", each))).toEqual([
       true,

@@ -27,7 +27,7 @@ describe("the manifest", () => {
   });
 
   test.for([
-    ["two rows of one id", text(run, run), "two runs are called demo/one"],
+    ["two rows of one id", text(run, run), "duplicate run ID demo/one"],
     ["an absolute path", text({ ...run, directory: "/etc" }), "relative path"],
     ["a path that leaves its folder", text({ ...run, directory: "a/../../b" }), "relative path"],
     [

@@ -107,7 +107,7 @@ export function decodeManifest(text: string): Manifest {
   const manifest = manifestSchema.parse(parsePlainJson(text));
   const ids = new Set<string>();
   for (const { id } of manifest.runs) {
-    if (ids.has(id)) throw new Error(`two runs are called ${id}`);
+    if (ids.has(id)) throw new Error(`duplicate run ID ${id}`);
     ids.add(id);
   }
   return manifest;
