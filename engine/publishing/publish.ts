@@ -40,6 +40,11 @@ export type OwnParts = {
   readonly name: string;
   /** Reproducible files, which are listed in `SHA256SUMS`. */
   readonly files: ReadonlyMap<string, Buffer>;
+  /**
+   * Files kept at URLs that an earlier release published. Like pages, they are listed in `execution.json`: the
+   * audit rejects a file under `sources/` that is in `SHA256SUMS` but belongs to no run.
+   */
+  readonly formerFiles?: ReadonlyMap<string, Buffer>;
   /** The npm packages whose versions `execution.json` records. */
   readonly packages: readonly string[];
 };
@@ -68,6 +73,7 @@ export async function publish(
     packages: own.packages,
   });
   const files = new Map([
+    ...(own.formerFiles ?? []),
     ...stable,
     ["SHA256SUMS", Buffer.from(sums.join(""))] as const,
     ...volatileFiles(executed, execution, { since, own }),

@@ -22,9 +22,9 @@ export async function ownParts(takeHome: ReadonlyMap<string, Buffer>): Promise<O
     files: new Map([
       [opinion, await readFile(inRoot("scripts", "audit", opinion))],
       ...schemas,
-      ...(await Promise.all(moved)),
       ...takeHome,
     ]),
+    formerFiles: new Map(await Promise.all(moved)),
     packages: ["astro", "esbuild", "zod", "@electric-sql/pglite"],
   };
 }
