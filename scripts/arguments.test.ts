@@ -22,14 +22,17 @@ test.each([
 });
 
 test("a script with its own options reports an unknown one and exits with code 2", () => {
-  const ended = spawnSync(process.execPath, [inRoot("scripts", "new.ts"), "--unheard-of"], { encoding: "utf8" });
+  const ended = spawnSync(process.execPath, [inRoot("scripts", "new.ts"), "--unheard-of"], {
+    encoding: "utf8",
+  });
   expect(ended).toMatchObject({ status: 2, stdout: "" });
   expect(ended.stderr).toMatch(/^new: Unknown option '--unheard-of'\..*`npm run new -- --help`/s);
 });
 
 test("every script that has options reads them so, under its own name", () => {
   const others = ours.filter(
-    ({ name, file }) => !new RegExp(`readArguments\\("${name}"|runAsScript\\(`).test(readFileSync(file, "utf8")),
+    ({ name, file }) =>
+      !new RegExp(`readArguments\\("${name}"|runAsScript\\(`).test(readFileSync(file, "utf8")),
   );
   // `test` hands its arguments on, `check` takes none, and `bench` has a reader and tests of its own.
   expect(others.map(({ name }) => name)).toEqual(["test", "check", "bench"]);

@@ -54,9 +54,7 @@ export async function rerun(
   tell(`\n${tally(judged)}`);
   const open = [...done.executions.values()].filter(({ guard }) => guard === "folder").length;
   if (open > 0) {
-    tell(
-      `${open} ${open === 1 ? "run was" : "runs were"} not sandboxed: bubblewrap (bwrap) is not available on this machine.`,
-    );
+    tell(`${open} ran without a sandbox: bubblewrap (bwrap) is not available on this machine.`);
   }
   if (canPublish(judged) && !sameText) {
     tell(

@@ -7,7 +7,7 @@ import type { Comment, Failure, State } from "./mock-github.testing.ts";
 let github: ChildProcess;
 let api = "";
 beforeAll(async () => {
-  const file = path.join(import.meta.dirname, "mock-github.ts");
+  const file = path.join(import.meta.dirname, "mock-github.testing.ts");
   github = spawn(process.execPath, [file], { stdio: ["ignore", "pipe", "inherit"] });
   api = await new Promise((resolve) => {
     github.stdout?.once("data", (line) => resolve(String(line).trim()));
