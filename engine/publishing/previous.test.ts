@@ -239,7 +239,7 @@ test("each of them is a sound copy, and a wrong digest in the new documents is f
     });
     expect(report.status).toBe(1);
     const told = report.problems.map(({ sentence }) => sentence).join("\n");
-    expect(told).toContain(`not as in ${name}`);
+    expect(told).toContain(`but not ${name}`);
   }
 });
 

@@ -77,7 +77,7 @@ test("a workflow gets ten annotations on accepted lines, the tenth for all the r
   await reportToWorkflow(Array.from({ length: 13 }, (_, at) => differing(`a/${at}`, 1)));
   const errors = written.join("").match(/^::error.*$/gm) ?? [];
   expect(errors).toHaveLength(10);
-  expect(errors[0]).toContain("title=a/0%3A product out.json,file=accepted/out.json,line=4::");
+  expect(errors[0]).toContain("title=a/0%3A output out.json,file=accepted/out.json,line=4::");
   expect(errors[9]).toBe("::error::4 more findings are in the log.");
   expect(written.join("")).toMatch(/set-output name=tally::13 runs, 13 bad/);
 });

@@ -119,8 +119,8 @@ describe("a comment is refused", () => {
   });
 
   test.for([
-    ["reads", { isFromFork: true }, "a fork's pull request only read"],
-    ["reads", { isDependabot: true }, "Dependabot starts only read"],
+    ["reads", { isFromFork: true }, "from forks a read-only token"],
+    ["reads", { isDependabot: true }, "Dependabot a read-only token"],
     ["reads", {}, "permissions: pull-requests: write"],
     ["none", {}, "401 Bad credentials"],
   ] as const)("with a token that %s, for %o: %s", async ([token, origin, reason]) => {

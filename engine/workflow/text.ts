@@ -43,15 +43,9 @@ export function resultsText(results: Results, { max, lengthOf, more }: Room): st
   const runs = "unknown" in changes ? [] : changes;
   const shown: string[] = [head];
   const leftOut: string[] = [];
-  let left =
-    max -
-    lengthOf(head) -
-    lengthOf(
-      leftOutLine(
-        runs.map(({ run }) => run.id),
-        more,
-      ),
-    );
+  // Reserves room for the longest possible last line.
+  const longestIds = runs.map(({ run }) => run.id).sort((one, other) => other.length - one.length);
+  let left = max - lengthOf(`${head}\n\n${leftOutLine(longestIds, more)}\n`);
   for (const change of runs) {
     const part = runMarkdown(change, more);
     const length = lengthOf(`\n\n${part}`);
