@@ -169,7 +169,7 @@ const rows: readonly Row[] = [
     "a table of too many rows",
     importing,
     `${heading}\n`.repeat(rowsMax + 1),
-    `row ${rowsMax + 1} is one too`,
+    `row ${rowsMax + 1} exceeds the`,
   ],
   [
     "a table in an encoding that nothing tells",
@@ -294,8 +294,8 @@ describe("a place that is not what it should be", () => {
     ],
     ...(devices
       ? ([
-          ["a source without end", () => check("/dev/zero"), "more than 268435456 bytes"],
-          ["a table without end", () => importing("/dev/zero"), "more than 268435456 bytes"],
+          ["a source without end", () => check("/dev/zero"), "larger than 268435456 bytes"],
+          ["a table without end", () => importing("/dev/zero"), "larger than 268435456 bytes"],
         ] as const)
       : []),
   ];
