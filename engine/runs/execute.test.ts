@@ -59,13 +59,13 @@ describe("a run is one process that can reach its materials and nothing else", (
     [
       "reads a file that lies beside in the repository",
       `fs.readFileSync(${JSON.stringify(inRoot("README.md"))})`,
-      "touched a file",
+      "accessed an undeclared input",
     ],
-    ["reads a system file", 'fs.readFileSync("/etc/hostname")', "touched a file"],
+    ["reads a system file", 'fs.readFileSync("/etc/hostname")', "accessed an undeclared input"],
     [
       "writes outside its folder",
       `fs.writeFileSync(${JSON.stringify(path.join(os.tmpdir(), "receipts-escape"))}, "")`,
-      "touched a file",
+      "accessed an undeclared input",
     ],
   ] as const)("one that %s has failed", async ([, body, message]) => {
     const { verdict, findings } = await verdictOf(body);
@@ -140,7 +140,7 @@ describe("a run is one process that can reach its materials and nothing else", (
     const file = await program(`fs.writeFileSync("out.json", JSON.stringify(${value}));`);
     const twoMaterials = {
       ...run,
-      materials: [...run.materials, { name: "solver/package.json" }],
+      materials: [...run.materials, { name: "lib/disk/package.json" }],
     };
     const first = await execute(twoMaterials, file);
     const second = await execute(twoMaterials, file, strangeSurroundings);

@@ -142,7 +142,7 @@ test("a manifest that this checkout cannot read leaves certificates and runs unc
     writeFileSync(path.join(folder, "deploy-manifest.json"), bytes),
   );
   expect(text).toContain("could not check: deploy-manifest.json cannot be used");
-  expect(text).toContain("- Whether the certificates inside the results hold");
+  expect(text).toContain("- Whether the certificates inside the results are valid");
   expect(status).toBe(1);
 });
 

@@ -201,7 +201,7 @@ test("a fork, whose token may only read, has all in the summary, and the log say
   const { ok, summary, log } = run("more-tea", { token: "reads", repository: "else/site" });
   expect(ok).toBe(true);
   expect(summary).toContain(change);
-  expect(log).toMatch(/::warning::The results are in the summary only\..* fork's .* only read/);
+  expect(log).toMatch(/::warning::The results are in the summary only\..* forks a read-only token/);
   expect((await state()).comments).toEqual([]);
 });
 

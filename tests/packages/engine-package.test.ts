@@ -43,7 +43,7 @@ test("does what its README shows, and refuses a changed cell as it says there", 
   writeFileSync(table, readFileSync(table, "utf8").replace("345070", "345071"));
   const { status, said } = typed("receipts rerun");
   expect(status).toBe(1);
-  const promised = readme.split("\n").filter((line) => /^ {2,}\/people|^ {2}If this/.test(line));
+  const promised = readme.split("\n").filter((line) => /^ {2,}\/people|^ {2}To accept/.test(line));
   expect(promised).toHaveLength(2);
   for (const line of promised) expect(said).toContain(line);
 });
