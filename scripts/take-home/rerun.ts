@@ -65,7 +65,7 @@ async function rerun(): Promise<number> {
       return 0;
     }
     say(
-      `What came out is in ${directory}; what was published is in ${path.join(home, "expected")}.`,
+      `The new outputs are in ${directory}; the published outputs are in ${path.join(home, "expected")}.`,
     );
     return 1;
   } finally {
