@@ -72,7 +72,7 @@ test("a demo and a post are begun by name, and nothing is written over", () => {
   for (const [args, complaint] of [
     [["demo", "fruit-shelf"], "already has runs under fruit-shelf"],
     [["post", "a-note"], "already exists"],
-    [["post", "A note"], "lower-case words"],
+    [["post", "A note"], "lowercase words"],
     [["post", "b", "--run", "no/run"], "unknown run no/run"],
     [["page", "b"], "npm run new -- post NAME"],
   ] as const) {
