@@ -33,6 +33,7 @@ import type {
 
 // The library interface of evenly. The caller supplies the ledger's location and all timestamps.
 
+// biome-ignore lint/performance/noBarrelFile: this file is the public entry point of the package.
 export {
   add,
   addPeople,
@@ -48,7 +49,6 @@ export {
   why,
 } from "./api/entries.ts";
 export { join, migrate, open } from "./api/open.ts";
-// biome-ignore lint/performance/noBarrelFile: this file is what others import, and all that they may.
 export { consume, handOver } from "./api/outbox.ts";
 export type * from "./types.ts";
 
