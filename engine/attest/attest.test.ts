@@ -219,7 +219,7 @@ describe("a signed copy", () => {
     const byPublic = verifyBundle(text, roots.slice(0, 1), signer);
     expect(byPublic).toMatchObject({
       ok: false,
-      reason: expect.stringContaining("need --trusted-root"),
+      reason: expect.stringContaining("pass --trusted-root"),
     });
     // And a public signature without its log is none.
     const logged = JSON.parse(await authority.attest(provenance, signer));

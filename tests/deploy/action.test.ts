@@ -193,7 +193,7 @@ test("a changed result is shown before and after in one comment, which later pus
 test("a result that is not the accepted one fails the job, and log and comment name it", async () => {
   const { ok, log } = run("not-accepted");
   expect(ok).toBe(false);
-  expect(log).toContain("::error title=sales/sum%3A product sum.json");
+  expect(log).toContain("::error title=sales/sum%3A output sum.json");
   expect((await state()).comments[0]?.body).toMatch(/0 of 1 .*\n\n- \*\*bad\*\* `sales\/sum`: /);
 });
 

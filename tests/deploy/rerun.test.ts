@@ -115,7 +115,7 @@ describe("a changed amount in the sample batch", () => {
     expect(output).toContain(`input ${batchPath} differs from the accepted version`);
     expect(output).toMatch(new RegExp(`/operations/0/input/amount: "${before}" → "${after}"`));
     expect(output).toMatch(
-      /accepted\/admission\/escrow\/admission\.json:\d+: product admission\.json changed/,
+      /accepted\/admission\/escrow\/admission\.json:\d+: output admission\.json changed/,
     );
     expect(existsSync(path.join(copy.folder, "dist"))).toBe(false);
   });
