@@ -189,7 +189,7 @@ test("yichus/race finds a race where ES modules cannot be loaded, as in Jest", (
   const args = ["--no-experimental-require-module", "race.cjs"];
   expect(spawnSync(process.execPath, args, { cwd: folder, encoding: "utf8" })).toMatchObject({
     stderr: "",
-    stdout: expect.stringContaining("orders of ana and ben go wrong"),
+    stdout: expect.stringContaining("interleavings of ana and ben fail"),
   });
   // Jest rejects import() too.
   const bundle = readFileSync(path.join(folder, "node_modules/yichus/bin/race.cjs"), "utf8");
