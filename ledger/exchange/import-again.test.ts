@@ -118,7 +118,9 @@ no longer in the file: 2026-10-01 Dinner, with wine, 120.00 EUR (still counted; 
 test.each(splitwiseExports)("%s: twice is once", async (_name, text, lines) => {
   const evenly = await onOneLedger();
   const count = lines.length === 1 ? "1 new entry" : `${lines.length} new entries`;
-  expect(await evenly(importing, { "a.csv": text })).toContain(`Flat: ${count}, 0 already imported`);
+  expect(await evenly(importing, { "a.csv": text })).toContain(
+    `Flat: ${count}, 0 already imported`,
+  );
   const balances = await evenly(["balances", "--data", "flat"]);
   const again = await evenly(importing, { "a.csv": text });
   expect(again).toBe(`Flat: 0 new entries, ${lines.length} already imported\n`);

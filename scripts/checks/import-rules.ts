@@ -15,7 +15,11 @@ const ourPackages = ["@receipts/**", ...programs];
 const disk = ["@receipts/disk/**", "@receipts/postgres/**", "node:*"];
 const shell = "@receipts/command-line/run-in-shell.ts";
 const parent = "../**";
-const folders = (...names: readonly string[]) => names.map((name) => `**/${name}/**`);
+/** The subdirectories of lib/formats/ share these names, and stay allowed. */
+const folders = (...names: readonly string[]) => [
+  ...names.map((name) => `**/${name}/**`),
+  "!@receipts/formats/**",
+];
 const outsideSolver = folders("ledger", "scripts", "site");
 const programSources = [...programs, ...folders("solver", "ledger")];
 /** The decision procedures of the solver run in a browser, below its entry points. */
