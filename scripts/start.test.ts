@@ -48,10 +48,13 @@ function checkout({ hasFallback }: { hasFallback: boolean }) {
   return { link, fallback, run };
 }
 
-const underNpm = (version: string) => ({
-  npm_node_execpath: copyOfNode,
-  npm_config_user_agent: `npm/11.0.0 node/v${version} linux x64`,
-});
+/** Returns the environment of an npm whose Node reports this version, nested in an npm on an older Node. */
+function underNpm(version: string) {
+  const node = path.join(scratch, `node-${version}`);
+  const script = `#!/bin/sh\n[ "$1" = --version ] && echo v${version} || exec "${copyOfNode}" "$@"\n`;
+  writeFileSync(node, script, { mode: 0o755 });
+  return { npm_node_execpath: node, npm_config_user_agent: "npm/10.0.0 node/v18.0.0 linux x64" };
+}
 
 test.for([
   ["build.ts", "20.20.2", "fallback"],
