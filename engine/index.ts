@@ -22,7 +22,10 @@ export type Rerun = EngineRerun & {
 /** A result differs from the accepted one. The message names the run, the difference and the fix. */
 export class ResultMismatchError extends Error {}
 
-/** @deprecated Use `ResultMismatchError`. */
+/**
+ * @deprecated Use `ResultMismatchError`.
+ * @alias
+ */
 export const NotGood = ResultMismatchError;
 /** @deprecated Use `ResultMismatchError`. */
 export type NotGood = ResultMismatchError;

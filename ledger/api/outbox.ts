@@ -42,5 +42,8 @@ export function consume(
   });
 }
 
-/** @deprecated Use {@link consume}. */
+/**
+ * @deprecated Use {@link consume}.
+ * @alias
+ */
 export const handOver: typeof consume = consume;

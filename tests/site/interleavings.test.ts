@@ -324,7 +324,7 @@ test("statements that do otherwise than the model are noticed in this tab", asyn
   await bench.getByRole("button", { name: "Run it on PostgreSQL" }).press("Enter");
   await bench.getByText("differs from the model").waitFor();
   expect(await bench.locator(".told").textContent()).toContain(
-    'step 4, one: payments should be ["k1","k1"], and is ["k1"].',
+    'step 4, one: payments should be ["k1","k1"], but is ["k1"].',
   );
   expect(await figure.locator(".turns .further .bad:visible").count()).toBe(1);
 });
