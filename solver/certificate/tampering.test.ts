@@ -8,18 +8,15 @@ import { tamperings } from "./tamperings.testing.ts";
 
 /** What a sum cannot settle: the sentence that the certificate says so with, and the places it is about. */
 const open: readonly (readonly [string, RegExp])[] = [
-  ["that the files have these digests", /^\/(sources|batch|carried|state|mode|searchBound)\b/],
-  ["that the state starts with these keys", /^\/keys(\/\d+(\/(key|sumOf|initial|bounds)\b.*)?)?$/],
-  [
-    "that these operations came in this order",
-    /^\/operations(\/\d+(\/(id|operation|input|footprint|effects)\b.*)?)?$/,
-  ],
-  ["that the state starts with these keys", /^\/operations\/\d+\/about\/near\b/],
-  ["that the rules of the domain refuse", /^\/operations\/\d+\/rule$/],
+  ["the file digests", /^\/(sources|batch|carried|state|mode|searchBound)\b/],
+  ["the initial keys", /^\/keys(\/\d+(\/(key|sumOf|initial|bounds)\b.*)?)?$/],
+  ["the arrival order", /^\/operations(\/\d+(\/(id|operation|input|footprint|effects)\b.*)?)?$/],
+  ["the initial keys", /^\/operations\/\d+\/about\/near\b/],
+  ["that the domain rules refuse", /^\/operations\/\d+\/rule$/],
   ["the age of each carried operation", /^\/operations\/\d+\/age$/],
-  ["that the sets of the price are as large as it says", /^\/price\//],
+  ["that the set sizes under price", /^\/price\//],
   [
-    "that the properties hold in the order given",
+    "that the properties hold in the given order",
     /^\/(components\/\d+\/(keys|properties|safeOrders)|operations\/\d+\/(fitsAfterWrite|why\/0\/(property|smallest|repair)))\b/,
   ],
   ["which handlers can write the state", /^\/operations\/\d+\/about\/operation$/],

@@ -69,7 +69,12 @@ const certificate: Subject = {
       },
     );
     if (status === 0) return "taken";
-    must(status === 1 ? said.out !== "" : /^r\.json: this is not /.test(said.error), said.error);
+    must(
+      status === 1
+        ? said.out !== ""
+        : /^r\.json: (invalid JSON|(this is )?not an? )/.test(said.error),
+      said.error,
+    );
     return "refused";
   },
 };

@@ -117,7 +117,7 @@ describe.each(programs)("%s, installed from its package into an empty folder", (
     expect(spawnSync(bin, ["--unheard-of"]).status).toBe(2);
     const page = readFileSync(path.join(home(), "man", `${program}.1`), "utf8");
     expect(page).toContain(".SH NAME");
-    expect(page).toMatch(/Exit (?:codes|status)/);
+    expect(page).toMatch(/Exit codes/);
     expect(existsSync(path.join(home(), "LICENSE"))).toBe(true);
   });
 

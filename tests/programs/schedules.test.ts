@@ -185,7 +185,7 @@ describe("one connection, as in a page, does what the model does where no transa
     const { steps } = simulate(demo.model, [0, 1, 0, 1]);
     const twice = edited(edited(demo, " unique)", ")"), " on conflict (key) do nothing", "");
     expect(await take(twice.database, steps)).toMatchObject({
-      difference: 'step 4, two: payments should be ["k1"], and is ["k1","k1"]',
+      difference: 'step 4, two: payments should be ["k1"], but is ["k1","k1"]',
     });
     const outbox = demoOf("outbox", "by-id");
     const serial = simulate(outbox.model, [0, 0, 1, 1, 2, 2]).steps;
@@ -225,8 +225,8 @@ describe("a server that does otherwise is noticed", () => {
     const demo = edited(demoOf("idempotency", "unique-key"), " unique)", ")");
     const unguarded = edited(demo, " on conflict (key) do nothing", "");
     expect(await differences(unguarded)).toEqual([
-      'one: payments should be ["k1"], and is ["k1","k1"]',
-      'two: payments should be ["k1"], and is ["k1","k1"]',
+      'one: payments should be ["k1"], but is ["k1","k1"]',
+      'two: payments should be ["k1"], but is ["k1","k1"]',
     ]);
   });
 
@@ -236,7 +236,7 @@ describe("a server that does otherwise is noticed", () => {
     // first takes its id and stays open, second commits, the relay looks.
     const { steps } = simulate(demo.model, [0, 1, 1, 2]);
     expect(await execute(eager, steps)).toMatchObject({
-      difference: 'step 4, relay: delivered should be [], and is ["second"]',
+      difference: 'step 4, relay: delivered should be [], but is ["second"]',
     });
   });
 
@@ -244,7 +244,7 @@ describe("a server that does otherwise is noticed", () => {
     const demo = demoOf("correction", "in-one");
     const apart = edited(demo, '"begin",', "");
     expect(await differences(edited(apart, ',"commit"', ""))).toEqual([
-      'amendment: owed should be "3000", and is "0"',
+      'amendment: owed should be "3000", but is "0"',
     ]);
   });
 });

@@ -21,7 +21,7 @@ const askings: readonly (readonly [string, RegExp, string, readonly string[]])[]
     /\bMath\.random\b|\brandom(?:Bytes|Int|UUID)\(|\bgetRandomValues\(/,
     "crypto.getRandomValues(bytes)",
     // Names of unfinished cache files, and stamps of what a person appends, which no run of the manifest does.
-    ["lib/disk/cache.ts", "ledger/journal/random-bits.ts"],
+    ["ledger/journal/random-bits.ts", "lib/disk/cache.ts"],
   ],
   [
     "the clock",
@@ -39,11 +39,12 @@ const askings: readonly (readonly [string, RegExp, string, readonly string[]])[]
     "names of the machine, its user or its folders",
     /\bos\.(?:hostname|userInfo|homedir|tmpdir|cpus|arch|platform)\b|\bprocess\.(?:pid|arch|platform)\b/,
     "os.hostname()",
-    // Who holds a lock, where a person's own ledger is, and which server fits the machine.
+    // Lock owners, the default ledger directory, and temporary directories.
     [
       "ledger/commands/hold-file.ts",
       "ledger/commands/older-lock.ts",
       "ledger/commands/this-person.ts",
+      "solver/language-server/library-files.ts",
       "solver/race/server/start-server.ts",
     ],
   ],

@@ -84,7 +84,7 @@ test("every file that is gone is missed, by name", async () => {
   const told = new Set(report.problems.map(({ name }) => name));
   // An address may keep these two; a folder may not.
   const kept = report.notChecked.filter(({ gap }) => gap === "kept by the host");
-  expect(kept.map(({ sentence }) => sentence.split(",")[0])).toEqual(["404.html", "_headers"]);
+  expect(kept.map(({ sentence }) => sentence.split(":")[0])).toEqual(["404.html", "_headers"]);
   for (const name of ["404.html", "_headers"]) told.add(name);
   const gone = builtFiles().filter((name) => !tellsOfOthers(name));
   expect(gone.filter((name) => !told.has(name))).toEqual([]);

@@ -17,7 +17,7 @@ const rows: readonly (readonly [keyof typeof files, FigurePlace, FigureKind, str
   ["summary.json", { at: "/lost" }, "value", /at \/lost: .*people, cities, by\/name/],
   ["summary.json", { at: "/cities/2" }, "value", /\/cities has 2 entries/],
   ["summary.json", { at: "/people" }, "count", /is a single value/],
-  ["summary.json", { at: "people" }, "value", /begins with a slash/],
+  ["summary.json", { at: "people" }, "value", /Start it with a slash/],
   ["summary.json", {}, "value", /at the top level: .*people/],
   ["summary.json", { row: "Kyoto", column: "people" }, "value", /is not a table/],
   ["cities.csv", { at: "/0/people" }, "value", "/0/people 1463723"],
