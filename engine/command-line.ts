@@ -83,8 +83,9 @@ export const accept = command({
   about: "accept the current results, for you to review and commit",
   notes: `
 Writes digests to deploy-manifest.json, outputs to accepted/, and figures between
-the markers in Markdown files. build/accepted.html shows each change, and
-build/accepted.md has the same for a pull request. Results cannot be accepted in CI.
+the markers in Markdown files. accepted.html shows each change, and accepted.md has
+the same for a pull request; both are in .receipts/, or in build/ if the project
+has no .receipts/. Results cannot be accepted in CI.
 
 Exit codes: 0 success; 1 a run failed and nothing was accepted; 2 the command
 could not run.`,
@@ -92,6 +93,16 @@ could not run.`,
   flags: { preview: { about: "write the two reports, but accept nothing" } },
   run: async ({ ids, preview }) =>
     (await import("./commands/accept-project.ts")).acceptProject(ids ?? [], preview),
+});
+
+const remove = command({
+  name: "remove",
+  about: "remove runs from the manifest, and delete their accepted and cached outputs",
+  notes: `
+Inputs, and files that receipts did not write, are never deleted. Remove the
+runs' markers from your Markdown files yourself.`,
+  operands: { ids: { about: "the IDs of the runs", isMany: true } },
+  run: async ({ ids }) => (await import("./commands/remove.ts")).remove(ids),
 });
 
 const dev = command({
@@ -153,5 +164,5 @@ export const receipts: Program = {
   notes: `
 Exit codes: 0 success; 1 a result differs from the accepted one, or an audit
 found a problem; 2 the command could not run.`,
-  commands: [init, add, rerun, accept, dev, publish, audit, pullRequest],
+  commands: [init, add, remove, rerun, accept, dev, publish, audit, pullRequest],
 };

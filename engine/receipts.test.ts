@@ -137,31 +137,32 @@ test("the API's deprecated names behave like their replacements", () => {
   );
 });
 
-test("publish replaces nothing of the author's", () => {
+test("publish refuses the project's own directory, and one with a user's file at a published path", () => {
   acceptedProject();
+  mkdirSync(path.join(folder, "public", "sources"), { recursive: true });
+  write("public/sources/cities.csv", "mine");
   for (const place of [".", "public"]) {
-    mkdirSync(path.join(folder, place, "sources"), { recursive: true });
-    write(path.join(place, "sources", "mine.txt"), "mine");
     const { status, said } = receipts("publish", place);
     expect([status, said]).toEqual([2, expect.stringContaining("already exists")]);
-    expect(read(path.join(place, "sources", "mine.txt"))).toBe("mine");
   }
+  expect(read("public/sources/cities.csv")).toBe("mine");
+  expect(existsSync(path.join(folder, "public", "SHA256SUMS"))).toBe(false);
 });
 
 test.for(["rerun.json", "reuse.json", "cities/people/people.json"])(
   "rerun succeeds and rewrites a truncated artifacts/%s",
   (name) => {
     acceptedProject();
-    write(`artifacts/${name}`, read(`artifacts/${name}`).slice(0, 10));
+    write(`.receipts/artifacts/${name}`, read(`.receipts/artifacts/${name}`).slice(0, 10));
     const { status, said } = receipts("rerun");
     expect(status, said).toBe(0);
-    expect(JSON.parse(read(`artifacts/${name}`))).toBeTypeOf("object");
+    expect(JSON.parse(read(`.receipts/artifacts/${name}`))).toBeTypeOf("object");
   },
 );
 
 describe("only what changed is executed", () => {
   const clock = ["--", "python3", "-c", "import time; print(time.time_ns())"] as const;
-  const result = () => read("artifacts/now/clock/stdout.txt");
+  const result = () => read(".receipts/artifacts/now/clock/stdout.txt");
 
   test("until its files, its command or its results do", () => {
     emptyProject();
@@ -174,7 +175,7 @@ describe("only what changed is executed", () => {
     receipts("rerun");
     const second = result();
     expect(second).not.toBe(first);
-    write("artifacts/now/clock/stdout.txt", "other");
+    write(".receipts/artifacts/now/clock/stdout.txt", "other");
     receipts("rerun");
     expect(result()).not.toMatch(/other/);
     const third = result();

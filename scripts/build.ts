@@ -1,11 +1,11 @@
-import { mkdir, rm, writeFile } from "node:fs/promises";
+import { mkdir, writeFile } from "node:fs/promises";
 import path from "node:path";
 import * as core from "@actions/core";
 import { complain, say } from "@receipts/command-line/terminal.ts";
 import { encodeBuilders } from "@receipts/formats/engine/builders.ts";
 import { encodeDeployDiff } from "@receipts/formats/engine/deploy-diff.ts";
 import { mayReuse } from "receipts";
-import { artifactsFolder, inRoot } from "receipts/project.ts";
+import { inRoot } from "receipts/project.ts";
 import {
   disagreements,
   NoAnswer,
@@ -203,7 +203,6 @@ function reportNotRerun({ judged, unavailable }: Rerun): void {
 /** Joins the shards of other machines, compares their results again and writes `artifacts/`. */
 async function takenFrom(folder: string, onJudged: (judged: Judged) => void): Promise<Rerun> {
   const rerun = await joinShards(folder, onJudged);
-  await rm(inRoot(artifactsFolder), { recursive: true, force: true });
   await writeAll(rerun);
   return rerun;
 }

@@ -1,4 +1,5 @@
 import { titleOf } from "@receipts/formats/engine/manifest.ts";
+import { reportsFolder } from "../project.ts";
 import type { FileChange, RunChange, ValueChange } from "./changes.ts";
 import { headings, headlines, placesOfKind, tallyOf } from "./headlines.ts";
 import type { LineChange } from "./line-changes.ts";
@@ -12,7 +13,7 @@ const lineMax = 300;
 /** Returns the changes as Markdown for a pull request. */
 export function changesMarkdown(changes: readonly RunChange[]): string {
   if (changes.length === 0) return "No results changed.\n";
-  const more = "in build/accepted.html";
+  const more = `in ${reportsFolder}/accepted.html`;
   const parts = changes.map((change) => runMarkdown(change, more));
   return `${["## Accepted results", tallyOf(changes), ...parts].join("\n\n")}\n`;
 }

@@ -1,19 +1,18 @@
-import { mkdir, writeFile } from "node:fs/promises";
-import path from "node:path";
 import { complain, say } from "@receipts/command-line/terminal.ts";
 import { encodeManifest } from "@receipts/formats/engine/manifest.ts";
-import { changesOf, type RunChange } from "../accepting/changes.ts";
+import { changesOf } from "../accepting/changes.ts";
 import { changesMarkdown } from "../accepting/markdown.ts";
 import { changesPage } from "../accepting/page.ts";
 import { checkMarkedFiles } from "../markdown/marked-files.ts";
-import { acceptedFolder, inRoot, manifestPath } from "../project.ts";
+import { saveEdited } from "../ownership/edit-file.ts";
+import { writeAcceptReports } from "../ownership/reports.ts";
+import { acceptedFolder, manifestPath, reportsFolder } from "../project.ts";
 import { writeAccepted } from "../runs/accepted.ts";
 import { explanation, progressLine } from "../runs/report.ts";
 import { rerunAll } from "../runs/rerun-all.ts";
 import type { Provided } from "../runs/starting/provided.ts";
 
-const pagePath = "build/accepted.html";
-const markdownPath = "build/accepted.md";
+const pagePath = `${reportsFolder}/accepted.html`;
 
 type Options = {
   readonly provided: Provided;
@@ -52,7 +51,8 @@ export async function accept(
     complain("\naccept: a failed run cannot be accepted. Nothing was written.");
     return 1;
   }
-  await writePages(await changesOf(judged, executions, before.runs));
+  const changes = await changesOf(judged, executions, before.runs);
+  writeAcceptReports(changesPage(changes), changesMarkdown(changes));
   if (previewOnly) {
     say(`\nNothing was accepted. See ${pagePath} for the changes.`);
     return 0;
@@ -60,10 +60,13 @@ export async function accept(
   for (const { row, verdict, findings } of judged) {
     if (verdict === "unknown") say(`new: ${row.id}`);
     else if (verdict !== "good") say(`\n${explanation({ row, verdict, findings })}`);
-    const execution = executions.get(row.id);
-    if (execution !== undefined) await writeAccepted(row, execution);
   }
-  await writeFile(inRoot(manifestPath), encodeManifest(after));
+  const results = judged.flatMap(({ row }) => {
+    const execution = executions.get(row.id);
+    return execution === undefined ? [] : [[row, execution] as const];
+  });
+  writeAccepted(results, before.runs);
+  saveEdited(manifestPath, encodeManifest(after));
   for (const sentence of await checkMarkedFiles(done, { write: true })) say(sentence);
   const changed = judged.filter(
     ({ row, verdict }) => verdict !== "good" && executions.has(row.id),
@@ -72,10 +75,4 @@ export async function accept(
     `\n${changed} of ${judged.length} results accepted. Review the changes in ${pagePath}, or with: git diff ${manifestPath} ${acceptedFolder}`,
   );
   return 0;
-}
-
-async function writePages(changes: readonly RunChange[]): Promise<void> {
-  await mkdir(path.dirname(inRoot(pagePath)), { recursive: true });
-  await writeFile(inRoot(pagePath), changesPage(changes));
-  await writeFile(inRoot(markdownPath), changesMarkdown(changes));
 }

@@ -1,10 +1,11 @@
-import { writeFile } from "node:fs/promises";
 import path from "node:path";
 import { say } from "@receipts/command-line/terminal.ts";
 import { CannotRun } from "@receipts/command-line/world.ts";
 import { encodeManifest, type Run } from "@receipts/formats/engine/manifest.ts";
 import { CannotPropose, type Proposal, proposeRun } from "../adding/propose-run.ts";
-import { inRoot, manifestPath, root } from "../project.ts";
+import { saveEdited } from "../ownership/edit-file.ts";
+import { checkArtifacts } from "../ownership/run-files.ts";
+import { artifactsFolder, manifestPath, root } from "../project.ts";
 import { providedByProject } from "../runs/provided-by-project.ts";
 import { Unavailable } from "../runs/requirements.ts";
 import { rerunAll } from "../runs/rerun-all.ts";
@@ -50,7 +51,8 @@ export async function add(
   };
   const { run } = await proposed(asked);
   const runs = [...manifest.runs, run];
-  await writeFile(inRoot(manifestPath), encodeManifest({ ...manifest, runs }));
+  checkArtifacts([run], runs);
+  saveEdited(manifestPath, encodeManifest({ ...manifest, runs }));
   tellOf(run);
   await rerunAll({
     provided: await providedByProject(),
@@ -58,7 +60,7 @@ export async function add(
     twice: false,
     onJudged: () => undefined,
   });
-  say(`\nReview its results in artifacts/${id}/. Then accept them: receipts accept ${id}`);
+  say(`\nReview its results in ${artifactsFolder}/${id}/. Then accept them: receipts accept ${id}`);
   return 0;
 }
 

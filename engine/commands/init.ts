@@ -1,10 +1,10 @@
 import { existsSync, readFileSync } from "node:fs";
-import { writeFile } from "node:fs/promises";
+import { appendFile, mkdir, writeFile } from "node:fs/promises";
 import path from "node:path";
 import { say } from "@receipts/command-line/terminal.ts";
 import { CannotRun } from "@receipts/command-line/world.ts";
 import { encodeManifest } from "@receipts/formats/engine/manifest.ts";
-import { artifactsFolder, manifestPath } from "../project.ts";
+import { manifestPath, workFolder } from "../project.ts";
 
 const next = `
 Next, add a run: an ID, then the command whose result you want to publish.
@@ -18,16 +18,19 @@ export async function init(): Promise<number> {
   const here = process.cwd();
   const manifest = path.join(here, manifestPath);
   if (existsSync(manifest)) throw new CannotRun(`init: ${manifestPath} already exists.`);
-  await writeFile(manifest, encodeManifest({ schema: "receipts.manifest/1", runs: [] }));
+  await writeFile(manifest, encodeManifest({ schema: "receipts.manifest/1", runs: [] }), {
+    flag: "wx",
+  });
+  await mkdir(path.join(here, workFolder), { recursive: true });
   say(`created  ${manifestPath}`);
   const ignored = path.join(here, ".gitignore");
   const before = existsSync(ignored) ? readFileSync(ignored, "utf8") : "";
-  const lines = [`${artifactsFolder}/`, "build/"].filter(
+  const lines = [`${workFolder}/`].filter(
     (line) => !before.split(/\r?\n/).some((each) => each.trim().replace(/^\//, "") === line),
   );
   if (lines.length > 0) {
-    const start = before === "" || before.endsWith("\n") ? before : `${before}\n`;
-    await writeFile(ignored, `${start}${lines.join("\n")}\n`);
+    const start = before === "" || before.endsWith("\n") ? "" : "\n";
+    await appendFile(ignored, `${start}${lines.join("\n")}\n`);
     say(`${before === "" ? "created " : "updated "} .gitignore`);
   }
   say(next);

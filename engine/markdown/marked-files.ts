@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
-import { writeFile } from "node:fs/promises";
 import path from "node:path";
+import { saveEdited } from "../ownership/edit-file.ts";
 import { inRoot, manifestPath } from "../project.ts";
 import { acceptedOutputs, filesOf } from "../runs/accepted.ts";
 import type { Rerun } from "../runs/rerun-all.ts";
@@ -26,7 +26,7 @@ export async function checkMarkedFiles(
     const results = await resultsOf(ids, rerun);
     const { text, problems } = fillMarks(before, (id, name) => results.get(id)?.get(name));
     for (const { line, sentence } of problems) sentences.push(`${file}:${line}: ${sentence}`);
-    if (write && text !== before) await writeFile(inRoot(file), text);
+    if (write && text !== before) saveEdited(file, text);
   }
   return sentences;
 }

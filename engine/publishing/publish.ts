@@ -1,4 +1,4 @@
-import { mkdir, readdir, readFile, rm, writeFile } from "node:fs/promises";
+import { readdir, readFile } from "node:fs/promises";
 import path from "node:path";
 import { type Builders, encodeBuilders } from "@receipts/formats/engine/builders.ts";
 import { encodeDeployDiff } from "@receipts/formats/engine/deploy-diff.ts";
@@ -6,6 +6,7 @@ import { encodeExecution } from "@receipts/formats/engine/execution.ts";
 import { encodeHistory } from "@receipts/formats/engine/history.ts";
 import { encodeManifest } from "@receipts/formats/engine/manifest.ts";
 import { auditProgram } from "../audit/program-file.ts";
+import { finishPublishing, publishRecord, replacePublished } from "../ownership/publish-target.ts";
 import { root } from "../project.ts";
 import { filesOf } from "../runs/accepted.ts";
 import { sha256 } from "../runs/differences.ts";
@@ -20,9 +21,6 @@ export type Published = { readonly files: number; readonly bytes: number };
 
 /** The part of a rerun that is published. */
 type Executed = Pick<Rerun, "executions" | "unavailable" | "after">;
-
-/** Folders that publishing deletes and writes anew. */
-export const ownFolders = ["artifacts", "sources", "schemas", "programs", "archives"];
 
 /** What a build knows beside its results: when it began, and what was live before it. */
 export type BuildInfo = {
@@ -62,7 +60,6 @@ export async function publish(
   { startedOn, since, builders, kept = new Map(), own = noOwnParts }: BuildInfo,
 ): Promise<Published> {
   const folder = path.resolve(root, out);
-  for (const own of ownFolders) await rm(path.join(folder, own), { recursive: true, force: true });
   const stable = new Map([...(await stableFiles(executed)), ...own.files]);
   const names = [...stable.keys()].sort();
   const sums = names.map((name) => `${sha256(bytesOf(stable, name))}  ${name}\n`);
@@ -79,12 +76,12 @@ export async function publish(
     ...volatileFiles(executed, execution, { since, own }),
     ["builders.json", Buffer.from(encodeBuilders(builders))] as const,
   ]);
-  for (const [name, bytes] of files) await write(folder, name, bytes);
+  replacePublished(folder, files, own.formerFiles?.keys() ?? []);
 
   const listed = [];
   let size = 0;
   for (const name of await filesBelow(folder)) {
-    if (name === "execution.json") continue;
+    if (name === publishRecord) continue;
     const bytes = await readFile(path.join(folder, name));
     size += bytes.length;
     if (stable.has(name)) continue;
@@ -97,7 +94,7 @@ export async function publish(
     });
   }
   const text = Buffer.from(encodeExecution({ ...execution, files: listed }));
-  await write(folder, "execution.json", text);
+  finishPublishing(folder, text);
   return { files: stable.size + listed.length + 1, bytes: size + text.length };
 }
 
@@ -150,12 +147,6 @@ function bytesOf(files: ReadonlyMap<string, Buffer>, name: string): Buffer {
   const bytes = files.get(name);
   if (bytes === undefined) throw new Error(`${name} was not made`);
   return bytes;
-}
-
-async function write(folder: string, name: string, bytes: Buffer): Promise<void> {
-  const target = path.join(folder, name);
-  await mkdir(path.dirname(target), { recursive: true });
-  await writeFile(target, bytes);
 }
 
 /** Lists all files below a folder, sorted, with forward slashes. */

@@ -1,6 +1,8 @@
-import { mkdir, readFile, rm, writeFile } from "node:fs/promises";
+import { readFile } from "node:fs/promises";
 import path from "node:path";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { changeFiles } from "../ownership/owned-directory.ts";
+import { acceptedDirectory, belongsTo } from "../ownership/run-files.ts";
 import { acceptedFolder, inRoot } from "../project.ts";
 import { sha256 } from "./differences.ts";
 
@@ -54,13 +56,23 @@ export async function acceptedOutputs(run: Run): Promise<Outputs | undefined> {
   return wrong.length === 0 ? outputs : undefined;
 }
 
-/** Takes in what a run gave. A stream that nothing was written to is no file. */
-export async function writeAccepted(run: Run, outputs: Outputs): Promise<void> {
-  await rm(inRoot(acceptedFolder, run.id), { recursive: true, force: true });
-  for (const [file, bytes] of filesOf(outputs)) {
-    if (bytes.length === 0 && !outputs.products.has(file)) continue;
-    const target = inRoot(acceptedPath(run, file));
-    await mkdir(path.dirname(target), { recursive: true });
-    await writeFile(target, bytes);
+/**
+ * Replaces the accepted files of some runs. An empty stream gets no file. `before` are all runs of the manifest as it
+ * was. Throws `UnusableFile`, and changes nothing, if a file of the user's is in the way.
+ */
+export function writeAccepted(
+  results: readonly (readonly [Run, Outputs])[],
+  before: readonly Run[],
+): void {
+  const write = new Map<string, Buffer>();
+  const absent: string[] = [];
+  for (const [{ id }, outputs] of results) {
+    for (const [file, bytes] of filesOf(outputs)) {
+      if (bytes.length > 0 || outputs.products.has(file)) write.set(`${id}/${file}`, bytes);
+      else absent.push(`${id}/${file}`);
+    }
   }
+  const tests = results.map(([run]) => belongsTo(run, before));
+  const remove = (name: string) => tests.some((belongs) => belongs(name));
+  changeFiles(acceptedDirectory(before), { write, remove, absent });
 }

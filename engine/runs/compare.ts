@@ -1,7 +1,7 @@
 import path from "node:path";
 import type { Run, Verdict } from "@receipts/formats/engine/manifest.ts";
 import type { Finding } from "@receipts/formats/engine/rerun-report.ts";
-import { manifestPath } from "../project.ts";
+import { artifactsFolder, manifestPath } from "../project.ts";
 import { acceptedOf, acceptedPath, filesOf, type Outputs, readAccepted } from "./accepted.ts";
 import { differencesBetween, sha256 } from "./differences.ts";
 import type { Execution } from "./execute.ts";
@@ -49,7 +49,7 @@ export async function judge(run: Run, execution: Execution, manifestText: string
     ({ digest }) => digest === undefined,
   );
   if (isNew) {
-    const message = `has no accepted result yet. Review ${path.posix.join("artifacts", run.id)}/, then run \`npx --no -- receipts accept ${run.id}\``;
+    const message = `has no accepted result yet. Review ${path.posix.join(artifactsFolder, run.id)}/, then run \`npx --no -- receipts accept ${run.id}\``;
     return { ...ran, verdict: "unknown", findings: [finding("process", run.id, message)] };
   }
   const findings = [

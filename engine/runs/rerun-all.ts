@@ -1,10 +1,11 @@
-import { mkdir, readFile, rm, writeFile } from "node:fs/promises";
+import { readFile } from "node:fs/promises";
 import os from "node:os";
-import path from "node:path";
 import type { Manifest, Run } from "@receipts/formats/engine/manifest.ts";
 import { encodeManifest } from "@receipts/formats/engine/manifest.ts";
 import type { RerunReport } from "@receipts/formats/engine/rerun-report.ts";
 import { encodeRerunReport, rerunReportSchema } from "@receipts/formats/engine/rerun-report.ts";
+import { changeFiles } from "../ownership/owned-directory.ts";
+import { artifactsDirectory, checkArtifacts, clearArtifacts } from "../ownership/run-files.ts";
 import { artifactsFolder, inRoot, root } from "../project.ts";
 import { acceptedOutputs, filesOf, type Outputs } from "./accepted.ts";
 import { heldToAccepted, type Judged, judge, judgeSecond, judgeUnavailable } from "./compare.ts";
@@ -73,11 +74,10 @@ export async function rerunAll({
 }: RerunOptions): Promise<Rerun> {
   const { text, manifest } = await readManifest();
   const selected = manifest.runs.filter(({ id }) => only(id));
+  checkArtifacts(selected, manifest.runs);
   const programs = await programsOf(selected, provided);
   const memory = await openMemory(programs);
-  if (selected.length === manifest.runs.length && !reuse) {
-    await rm(inRoot(artifactsFolder), { recursive: true, force: true });
-  }
+  if (selected.length === manifest.runs.length && !reuse) clearArtifacts(manifest.runs);
 
   const executions = new Map<string, Execution>();
   const unavailable = new Map<string, Unexecuted>();
@@ -113,8 +113,10 @@ export async function rerunAll({
   return rerun;
 }
 
-/** Puts everything that a pass gave where the pages read it. */
+/** Replaces the artifacts with the outputs of a pass. */
 export async function writeAll(rerun: Rerun): Promise<void> {
+  checkArtifacts(rerun.before.runs, rerun.before.runs);
+  clearArtifacts(rerun.before.runs);
   for (const { row } of rerun.judged) {
     const execution = rerun.executions.get(row.id);
     if (execution !== undefined) await writeArtifacts(row, execution);
@@ -129,9 +131,8 @@ export async function writeReport(
 ): Promise<void> {
   const rows = new Map([...(await earlierReport()), ...runs].map((row) => [row.id, row]));
   const all = manifest.runs.flatMap(({ id }) => rows.get(id) ?? []);
-  await mkdir(inRoot(artifactsFolder), { recursive: true });
   const text = encodeRerunReport({ schema, runs: all });
-  await writeFile(inRoot(artifactsFolder, "rerun.json"), text);
+  changeFiles(artifactsDirectory(), { write: new Map([["rerun.json", Buffer.from(text)]]) });
 }
 
 /** Returns the findings of the last pass; none where its report is missing or cannot be read. */
@@ -226,12 +227,8 @@ async function withoutIt(run: Run, reason: string, text: string): Promise<Done> 
 }
 
 export async function writeArtifacts(run: Run, outputs: Outputs): Promise<void> {
-  const folder = inRoot(artifactsFolder, run.id);
-  for (const [name, bytes] of filesOf(outputs)) {
-    const target = path.join(folder, name);
-    await mkdir(path.dirname(target), { recursive: true });
-    await writeFile(target, bytes);
-  }
+  const files = [...filesOf(outputs)].map(([name, bytes]) => [`${run.id}/${name}`, bytes] as const);
+  changeFiles(artifactsDirectory([run]), { write: new Map(files) });
 }
 
 /** Maps in the order given, with as many at a time as the machine has processors. */

@@ -1,8 +1,9 @@
 import { createHash } from "node:crypto";
-import { mkdir, readFile, writeFile } from "node:fs/promises";
-import path from "node:path";
+import { readFile } from "node:fs/promises";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { z } from "zod";
+import { changeFiles } from "../ownership/owned-directory.ts";
+import { artifactsDirectory } from "../ownership/run-files.ts";
 import { artifactsFolder, inRoot } from "../project.ts";
 import { filesOf } from "./accepted.ts";
 import { sha256 } from "./differences.ts";
@@ -61,8 +62,8 @@ export async function openMemory(programs: Programs): Promise<Memory> {
     },
     async save() {
       const runs = Object.fromEntries([...kept].sort(([left], [right]) => (left < right ? -1 : 1)));
-      await mkdir(path.dirname(recordFile), { recursive: true });
-      await writeFile(recordFile, `${JSON.stringify({ schema: "receipts.reuse/1", runs })}\n`);
+      const bytes = Buffer.from(`${JSON.stringify({ schema: "receipts.reuse/1", runs })}\n`);
+      changeFiles(artifactsDirectory(), { write: new Map([["reuse.json", bytes]]) });
     },
   };
 }

@@ -1,7 +1,8 @@
-import { mkdir, readdir, readFile, writeFile } from "node:fs/promises";
+import { readdir, readFile } from "node:fs/promises";
 import path from "node:path";
 import { encodeManifest, type Run } from "@receipts/formats/engine/manifest.ts";
 import { z } from "zod";
+import { changeFiles } from "../ownership/owned-directory.ts";
 import { root } from "../project.ts";
 import { filesOf } from "./accepted.ts";
 import { heldToAccepted, type Judged, judge } from "./compare.ts";
@@ -45,12 +46,9 @@ export async function saveShard(
   { executions, before }: Pick<Rerun, "executions" | "before">,
 ): Promise<void> {
   const runs: ShardRun[] = [];
+  const write = new Map<string, Buffer>();
   for (const [id, execution] of executions) {
-    for (const [name, bytes] of filesOf(execution)) {
-      const target = path.join(folder, "runs", id, name);
-      await mkdir(path.dirname(target), { recursive: true });
-      await writeFile(target, bytes);
-    }
+    for (const [name, bytes] of filesOf(execution)) write.set(`runs/${id}/${name}`, bytes);
     const { exitCode, undeclared, materials, usage } = execution;
     const { peakMemoryBytes: peak, ...clocks } = usage;
     runs.push({
@@ -66,8 +64,12 @@ export async function saveShard(
     manifest: sha256(Buffer.from(encodeManifest(before))),
     runs,
   };
-  await mkdir(folder, { recursive: true });
-  await writeFile(path.join(folder, shardName), `${JSON.stringify(shard, null, 2)}\n`);
+  write.set(shardName, Buffer.from(`${JSON.stringify(shard, null, 2)}\n`));
+  const directory = { base: folder, record: path.join(folder, ".owned-shard") };
+  changeFiles(
+    { ...directory, mayRestore: (_, isWritten) => isWritten, adoptsIdentical: true },
+    { write, remove: () => true },
+  );
 }
 
 /**

@@ -1,2 +1,4 @@
-/** A file that the engine needs is missing, damaged or out of date. The message names the file and the fix. */
-export class UnusableFile extends Error {}
+import { CannotRun } from "@receipts/command-line/world.ts";
+
+/** A file that the engine needs is missing, damaged, out of date or in the way. The message names the file and the fix. */
+export class UnusableFile extends CannotRun {}

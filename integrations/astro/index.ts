@@ -1,7 +1,7 @@
 import { fileURLToPath } from "node:url";
 import type { AstroIntegration } from "astro";
 import { publishInto, type Rerun, refresh } from "receipts";
-import { root } from "receipts/project.ts";
+import { artifactsFolder, root } from "receipts/project.ts";
 import { develop } from "./integration/development.ts";
 import type { Options } from "./integration/options.ts";
 import { publishedFiles } from "./integration/published-files.ts";
@@ -35,7 +35,11 @@ export default function receipts(options: Options = {}): AstroIntegration {
     name: "@receipts/astro",
     hooks: {
       "astro:config:setup": ({ config, injectRoute, updateConfig, logger }) => {
-        const made = settingsOf(options, config, { root, warn: (said) => logger.warn(said) });
+        const made = settingsOf(options, config, {
+          root,
+          artifacts: artifactsFolder,
+          warn: (said) => logger.warn(said),
+        });
         settings = made;
         const layout =
           options.layout === undefined

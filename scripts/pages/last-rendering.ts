@@ -21,7 +21,7 @@ type Rendering = {
 
 /** What pages never read. The lock file stands for the packages. */
 const unread =
-  /^(?:\.git|\.astro|dist|build\/(?!deploy\b).*|artifacts\/reuse\.json)$|\bnode_modules$/;
+  /^(?:\.git|\.astro|dist|build\/(?!deploy\b).*|artifacts\/(?:reuse\.json|\..*))$|\bnode_modules$/;
 
 /**
  * Renders the pages, or copies the last ones into the same folder again when no file of the repository, no

@@ -154,9 +154,8 @@ describe("what was accepted", () => {
   });
 
   test("builds, with its pages in both languages, and takes nothing that lies there", () => {
-    // What an earlier build or a poisoned cache would leave: results, a run of another day, a page.
+    // What an earlier build or a poisoned cache would leave: a result, a published run of another day, a page.
     plant("artifacts/admission/escrow/admission.json", "{}");
-    plant("artifacts/admission/yesterday/admission.json", "{}");
     plant("dist/artifacts/admission/yesterday/admission.json", "{}");
     plant(".astro/data-store.json", "[]");
     const { status, output } = copy.run("build.ts", "--joined", "build/shards");
@@ -171,7 +170,7 @@ describe("what was accepted", () => {
 
   test("stands beside every other artifact, which is as here, byte for byte", () => {
     const isShared = ([name]: readonly [string, string]) =>
-      !name.startsWith("fruit-shelf/") && !/^re(?:run|use)\.json$/.test(name);
+      !name.startsWith("fruit-shelf/") && !/^(?:re(?:run|use)\.json|\.owned-\w+)$/.test(name);
     const here = [...filesBelow(path.join(root, "artifacts"))];
     for (const folder of ["artifacts", "dist/artifacts"]) {
       const files = [...filesBelow(inCopy(folder))].filter(isShared);

@@ -165,7 +165,8 @@ describe("a changed amount in the sample batch", () => {
   });
 
   test("is run by the program as it is, and nothing is taken that lies there", () => {
-    // What an earlier build or a poisoned cache would leave: a program, results, a run of another day.
+    // What an earlier build or a poisoned cache would leave: a program and results. The file of an unknown
+    // run is not in the record, so it stays.
     const planted = {
       "build/programs/yichus.mjs": "process.exit(7);",
       "artifacts/admission/escrow/admission.json": "{}",
@@ -181,7 +182,9 @@ describe("a changed amount in the sample batch", () => {
     const [made, accepted] = ["artifacts", "accepted"].map((folder) =>
       filesBelow(path.join(copy.folder, folder, "admission")),
     );
-    expect([...(made?.keys() ?? [])].filter((name) => name.startsWith("yesterday"))).toEqual([]);
+    expect([...(made?.keys() ?? [])].filter((name) => name.startsWith("yesterday"))).toEqual([
+      "yesterday/admission.json",
+    ]);
     expect(made?.get("escrow/admission.json")).toBe(accepted?.get("escrow/admission.json"));
   });
 });

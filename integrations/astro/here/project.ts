@@ -5,10 +5,14 @@ import type { ReadBytes } from "../reading/results.ts";
 import { namedRun, runsReader, type ShownRun } from "../reading/runs.ts";
 
 /** Returns the bytes of a file by its path from the folder of the manifest. */
-export const readBytes: ReadBytes = (name) => {
+export const readInput: ReadBytes = (name) => {
   const file = path.join(settings.root, name);
   return existsSync(file) ? new Uint8Array(readFileSync(file)) : undefined;
 };
+
+/** Like `readInput`, but `artifacts/` stands for the directory in which the project keeps its outputs. */
+export const readBytes: ReadBytes = (name) =>
+  readInput(name.replace(/^artifacts\//, `${settings.artifacts}/`));
 
 /** Returns every run of the project. */
 export const shownRuns = runsReader((name) => {

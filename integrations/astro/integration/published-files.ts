@@ -5,7 +5,7 @@ import type { Plugin } from "vite";
 import type { Settings } from "./settings.ts";
 
 /** Serves the declared results and sources during development, at the addresses of a built site. */
-export function publishedFiles({ root, base, path: folder }: Settings): Plugin {
+export function publishedFiles({ root, artifacts, base, path: folder }: Settings): Plugin {
   const start = `${base}${folder}/`;
   return {
     name: "receipts-published-files",
@@ -13,7 +13,7 @@ export function publishedFiles({ root, base, path: folder }: Settings): Plugin {
       middlewares.use((request, response, next) => {
         const [address = ""] = (request.url ?? "").split(/[?#]/);
         const file = address.startsWith(start)
-          ? declaredFile(root, decoded(address.slice(start.length)))
+          ? declaredFile(root, artifacts, decoded(address.slice(start.length)))
           : undefined;
         if (file === undefined || !existsSync(path.join(root, file.path))) return next();
         response.setHeader("content-type", file.type);
@@ -27,23 +27,29 @@ type Declared = { readonly path: string; readonly type: string };
 
 const plainText = "text/plain; charset=utf-8";
 
-function declaredFile(root: string, name: string): Declared | undefined {
+function declaredFile(root: string, artifacts: string, name: string): Declared | undefined {
   const manifest = path.join(root, "deploy-manifest.json");
   if (name === "deploy-manifest.json") return { path: name, type: "application/json" };
   if (!/^(artifacts|sources)\//.test(name) || !existsSync(manifest)) return undefined;
   const { runs } = decodeManifest(readFileSync(manifest, "utf8"));
-  return new Map(runs.flatMap(filesOf)).get(name);
+  return new Map(runs.flatMap((run) => filesOf(run, artifacts))).get(name);
 }
 
 /** Returns what a run reads and writes, by the name that a built site has for it. */
-function filesOf({ id, materials, products }: Run): readonly (readonly [string, Declared])[] {
+function filesOf(
+  { id, materials, products }: Run,
+  artifacts: string,
+): readonly (readonly [string, Declared])[] {
   const written = [
     ...products.map(({ name, mediaType }) => ({ name, type: served(mediaType) })),
     { name: "stdout.txt", type: plainText },
     { name: "stderr.txt", type: plainText },
-  ].map(({ name, type }) => ({ path: `artifacts/${id}/${name}`, type }));
+  ].map(
+    ({ name, type }) =>
+      [`artifacts/${id}/${name}`, { path: `${artifacts}/${id}/${name}`, type }] as const,
+  );
   return [
-    ...written.map((file) => [file.path, file] as const),
+    ...written,
     ...materials.map(({ name }) => [`sources/${name}`, { path: name, type: plainText }] as const),
   ];
 }

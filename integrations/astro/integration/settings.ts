@@ -10,6 +10,8 @@ export type SiteLanguage = { readonly code: string; readonly prefix: string };
 export type Settings = {
   /** The folder that holds the manifest. */
   readonly root: string;
+  /** The directory of the latest outputs, relative to `root`. */
+  readonly artifacts: string;
   /** The site's base path, with slashes at both ends. */
   readonly base: string;
   readonly path: string;
@@ -26,7 +28,15 @@ export type Settings = {
 export function settingsOf(
   { path = "receipts", languages, words = {}, messages = words }: Options,
   config: Pick<AstroConfig, "base" | "build" | "i18n" | "site" | "trailingSlash">,
-  { root, warn }: { readonly root: string; readonly warn: (sentence: string) => void },
+  {
+    root,
+    artifacts = "artifacts",
+    warn,
+  }: {
+    readonly root: string;
+    readonly artifacts?: string;
+    readonly warn: (sentence: string) => void;
+  },
 ): Settings {
   const trimmed = path.replace(/^\/+|\/+$/g, "");
   if (!/^[\w-]+(\/[\w-]+)*$/.test(trimmed)) {
@@ -37,6 +47,7 @@ export function settingsOf(
   const spoken = siteLanguages(config.i18n, languages);
   return {
     root,
+    artifacts,
     base: `/${config.base}/`.replace(/\/+/g, "/"),
     path: trimmed,
     pageEnd: pageEnd(config),

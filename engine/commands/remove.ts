@@ -1,0 +1,26 @@
+import { say } from "@receipts/command-line/terminal.ts";
+import { CannotRun } from "@receipts/command-line/world.ts";
+import { encodeManifest } from "@receipts/formats/engine/manifest.ts";
+import { saveEdited } from "../ownership/edit-file.ts";
+import { removeRunFiles } from "../ownership/run-files.ts";
+import { manifestPath } from "../project.ts";
+import { projectManifest } from "./project-manifest.ts";
+
+/** Removes runs from the manifest, with their accepted files and artifacts. Returns the exit code. */
+export async function remove(ids: readonly string[]): Promise<number> {
+  const manifest = await projectManifest();
+  const unknown = ids.filter((id) => !manifest.runs.some((run) => run.id === id));
+  if (unknown.length > 0) {
+    throw new CannotRun(
+      `remove: unknown run ${unknown.join(", ")}. See ${manifestPath} for the run IDs. Nothing was removed.`,
+    );
+  }
+  const removed = manifest.runs.filter(({ id }) => ids.includes(id));
+  const runs = manifest.runs.filter(({ id }) => !ids.includes(id));
+  // The manifest identifies the files, so it changes last: an interrupted command can be repeated.
+  const kept = removed.flatMap((run) => removeRunFiles(run, runs));
+  saveEdited(manifestPath, encodeManifest({ ...manifest, runs }));
+  for (const { id } of removed) say(`removed  ${id}`);
+  for (const file of new Set(kept)) say(`kept     ${file} (changed since receipts wrote it)`);
+  return 0;
+}

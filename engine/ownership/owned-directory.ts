@@ -1,0 +1,188 @@
+import { existsSync, lstatSync, readdirSync, rmSync } from "node:fs";
+import path from "node:path";
+import { whyNot } from "@receipts/disk/why.ts";
+import { withoutCarriageReturns } from "../audit/standalone/index.ts";
+import { sha256 } from "../runs/differences.ts";
+import { UnusableFile } from "../runs/unusable-file.ts";
+import { deleteDrafts, deleteFile, inspect, isInside, readInside, replaceFile } from "./files.ts";
+import { appendToRecord, apply, type Entry, type Line, readRecord, recordText } from "./record.ts";
+
+// Every generated file is written and deleted through this module. The operations are synchronous, so those of
+// concurrent runs cannot interleave.
+
+/** A directory that receipts may share with the user. All names are relative to it. */
+export type OwnedDirectory = {
+  readonly base: string;
+  /** The path of its record. */
+  readonly record: string;
+  /** Further owned files as name and digest, taken from a document that receipts wrote. */
+  readonly listed?: () => Iterable<readonly [string, string]>;
+  /** Whether an owned file may be overwritten after its content changed. It is never deleted then. */
+  readonly mayRestore?: (name: string, isWritten: boolean) => boolean;
+  /** Whether a file that already has the content to be written becomes owned. */
+  readonly adoptsIdentical?: boolean;
+  /** The last sentence of a refusal. */
+  readonly advice?: string;
+};
+
+export type Change = {
+  readonly write?: ReadonlyMap<string, Buffer>;
+  /** Selects the owned files to delete, apart from those that are written. */
+  readonly remove?: (name: string) => boolean;
+  /** Paths at which no file with content may remain. */
+  readonly absent?: readonly string[];
+};
+
+/** A refusal names at most this many paths. */
+const shownMax = 10;
+
+const moveIt = "Move or delete what is in the way, then try again.";
+
+/**
+ * Writes and deletes files. Throws `UnusableFile`, and changes nothing, if a file to write is in conflict with one
+ * that is not owned. Returns the files that were not deleted because their content changed.
+ */
+export function changeFiles(directory: OwnedDirectory, change: Change): readonly string[] {
+  const { base, record } = directory;
+  const { write = new Map<string, Buffer>(), remove, absent = [] } = change;
+  return explained(base, () => {
+    const { entries, adopted, unchanged, edited } = planned(directory, write, remove);
+    const left = absent.find((name) => !unchanged.has(name) && readInside(base, name)?.length);
+    if (left !== undefined) throw new UnusableFile(`${notOwned(base, left)}\n${moveIt}`);
+    const digests = [...write].map(([name, bytes]) => [sha256(bytes), name] as const);
+    const log = (lines: readonly Line[]) => {
+      appendToRecord(record, lines);
+      for (const line of lines) apply(entries, line);
+    };
+    // Adopted files are logged too, because the document that lists them may be replaced next.
+    log([...adopted, ...digests.map((each): Line => ["writing", ...each])]);
+    deleteDrafts(base);
+    for (const name of unchanged) deleteFile(base, name);
+    for (const [name, bytes] of write) replaceFile(base, name, bytes);
+    log(digests.map((each): Line => ["written", ...each]));
+    if (remove !== undefined && existsSync(record)) {
+      const present = [...entries].filter(([name]) => inspect(base, name).kind === "file");
+      replaceFile(path.dirname(record), path.basename(record), recordText(new Map(present)));
+    }
+    return edited;
+  });
+}
+
+/**
+ * Throws `UnusableFile` unless these files can be written. Changes nothing. Returns the files selected by `remove`
+ * that would not be deleted because their content changed.
+ */
+export function checkWritable(
+  directory: OwnedDirectory,
+  names: Iterable<string>,
+  remove?: Change["remove"],
+): readonly string[] {
+  const write = new Map([...names].map((name) => [name, undefined]));
+  return explained(directory.base, () => planned(directory, write, remove).edited);
+}
+
+/** Deletes the record, once another document lists the owned files. */
+export function deleteRecord({ record }: OwnedDirectory): void {
+  if (readRecord(record) !== undefined) rmSync(record, { force: true });
+}
+
+/** Returns a path as the user would type it. */
+export function shownPath(base: string, name = ""): string {
+  return path.relative(process.cwd(), path.join(base, name)) || ".";
+}
+
+function planned(
+  directory: OwnedDirectory,
+  write: ReadonlyMap<string, Buffer | undefined>,
+  remove: Change["remove"],
+) {
+  const { base, advice = moveIt } = directory;
+  const { entries, adopted } = ownedIn(directory);
+  const [unchanged, edited] = [new Set<string>(), [] as string[]];
+  for (const [name, entry] of entries) {
+    const bytes = remove?.(name) && !write.has(name) ? readInside(base, name) : undefined;
+    if (bytes === undefined) continue;
+    if (matches(bytes, entry)) unchanged.add(name);
+    else edited.push(name);
+  }
+  const found = [...write].flatMap(
+    ([name, bytes]) => conflict(directory, { name, bytes }, { entries, unchanged }) ?? [],
+  );
+  const conflicts = [...new Set(found)];
+  if (conflicts.length === 0) return { entries, adopted, unchanged, edited };
+  const more = conflicts.length > shownMax ? [`… and ${conflicts.length - shownMax} more.`] : [];
+  throw new UnusableFile([...conflicts.slice(0, shownMax), ...more, advice].join("\n"));
+}
+
+/** Returns the recorded and the listed files. A name that leads outside the directory is ignored. */
+function ownedIn({ base, record, listed }: OwnedDirectory) {
+  const recorded = readRecord(record);
+  if (recorded === undefined) {
+    throw new UnusableFile(
+      `${shownPath(record)} already exists and is not a record written by receipts. Move or delete it.`,
+    );
+  }
+  const entries = new Map([...recorded].filter(([name]) => isInside(name)));
+  const adopted: Line[] = [];
+  for (const [name, digest] of listed?.() ?? []) {
+    const bytes = entries.get(name)?.digests.includes(digest) ? undefined : readInside(base, name);
+    if (bytes === undefined) continue;
+    const line: Line = [sha256(bytes) === digest ? "written" : "writing", digest, name];
+    apply(entries, line);
+    adopted.push(line);
+  }
+  return { entries, adopted };
+}
+
+/** Returns why a file must not be written, if there is a reason. */
+function conflict(
+  { base, mayRestore, adoptsIdentical }: OwnedDirectory,
+  { name, bytes }: { readonly name: string; readonly bytes: Buffer | undefined },
+  owned: { readonly entries: ReadonlyMap<string, Entry>; readonly unchanged: ReadonlySet<string> },
+): string | undefined {
+  if (!isInside(name)) return `${JSON.stringify(name)} is not a file inside ${shownPath(base)}.`;
+  const found = inspect(base, name);
+  if (found.kind === "blocked") {
+    const shown = shownPath(base, found.by);
+    if (found.isLink) return `${shown} is a symbolic link, which receipts does not write through.`;
+    if (owned.unchanged.has(found.by) || isEmptied(base, found.by, owned.unchanged))
+      return undefined;
+    return `${shown} already exists and is not a ${found.by === name ? "regular file" : "directory"}.`;
+  }
+  const present = readInside(base, name);
+  const entry = owned.entries.get(name);
+  if (present === undefined || (adoptsIdentical && bytes?.equals(present))) return undefined;
+  if (entry && (mayRestore?.(name, entry.isWritten) || matches(present, entry))) return undefined;
+  return notOwned(base, name);
+}
+
+function notOwned(base: string, name: string): string {
+  return `${shownPath(base, name)} already exists and was not written by receipts, or was changed since.`;
+}
+
+/** Returns whether a directory disappears when these files are deleted. */
+function isEmptied(base: string, name: string, deleted: ReadonlySet<string>): boolean {
+  if (!lstatSync(path.join(base, name)).isDirectory()) return false;
+  const children = readdirSync(path.join(base, name)).map((child) => `${name}/${child}`);
+  return (
+    children.length > 0 &&
+    children.every((child) => deleted.has(child) || isEmptied(base, child, deleted))
+  );
+}
+
+/** Compares a file with its entry. A git checkout with `autocrlf` does not count as a change. */
+function matches(bytes: Buffer, { digests }: Entry): boolean {
+  if (digests.includes(sha256(bytes))) return true;
+  const withoutReturns = Buffer.from(withoutCarriageReturns(bytes));
+  return digests.includes(sha256(withoutReturns));
+}
+
+/** Turns a file system error into a message. */
+function explained<Result>(base: string, work: () => Result): Result {
+  try {
+    return work();
+  } catch (error) {
+    if (!(error instanceof Error && "syscall" in error)) throw error;
+    throw new UnusableFile(`${shownPath(base)}: cannot be written: ${whyNot(error)}.`);
+  }
+}

@@ -1,0 +1,93 @@
+import path from "node:path";
+import { z } from "zod";
+import { parsedJson, sha256 } from "../runs/differences.ts";
+import { UnusableFile } from "../runs/unusable-file.ts";
+import { readInside } from "./files.ts";
+import {
+  changeFiles,
+  checkWritable,
+  deleteRecord,
+  type OwnedDirectory,
+  shownPath,
+} from "./owned-directory.ts";
+
+// A finished copy has no record of its own: hosts drop hidden files, and the audit rejects unlisted ones. Its
+// `execution.json` and `SHA256SUMS` serve as the record, as they do in the copies of earlier releases.
+
+/** The record that exists only while a publish is unfinished. */
+export const publishRecord = ".receipts-publishing";
+
+/** The files in `execution.json` that receipts writes. The others there are the user's pages. */
+const metadata = [
+  "SHA256SUMS",
+  "builders.json",
+  "diff.json",
+  "history.json",
+  "ro-crate-metadata.json",
+];
+
+const executionSchema = z.object({
+  schema: z.string().startsWith("receipts.execution/"),
+  files: z.array(z.object({ name: z.string(), digest: z.object({ sha256: z.string() }) })),
+});
+
+/** Throws `UnusableFile` if the files that every copy has cannot be written into a directory. */
+export function checkTarget(folder: string): void {
+  const names = ["deploy-manifest.json", "audit.mjs", "audit.js", "execution.json", ...metadata];
+  checkWritable(target(folder), names);
+}
+
+/**
+ * Replaces the previous copy in a directory with these files, or throws `UnusableFile` and changes nothing.
+ * `unsummed` are the project's own files that are not in `SHA256SUMS`. `finishPublishing` must follow.
+ */
+export function replacePublished(
+  folder: string,
+  write: ReadonlyMap<string, Buffer>,
+  unsummed: Iterable<string>,
+): void {
+  const directory = target(folder, [...unsummed]);
+  // The old `execution.json` is deleted too, so an unfinished copy fails its audit.
+  const remove = () => true;
+  // Left in place, an output or input that was withdrawn would stay public as if it were a page.
+  const [edited] = checkWritable(directory, [...write.keys(), "execution.json"], remove);
+  if (edited !== undefined) {
+    throw new UnusableFile(
+      `${shownPath(folder, edited)} is no longer published, but was changed since receipts wrote it. Move or delete it, then try again.`,
+    );
+  }
+  changeFiles(directory, { write, remove });
+}
+
+/** Writes `execution.json`, which then takes over from the temporary record. */
+export function finishPublishing(folder: string, execution: Buffer): void {
+  changeFiles(target(folder), { write: new Map([["execution.json", execution]]) });
+  deleteRecord(target(folder));
+}
+
+function target(base: string, unsummed: readonly string[] = []): OwnedDirectory {
+  return {
+    base,
+    record: path.join(base, publishRecord),
+    listed: () => publishedIn(base, [...metadata, ...unsummed]),
+    advice: `Move what is in the way, or publish to another directory, such as ${shownPath(base, "receipts")}.`,
+  };
+}
+
+/** Returns the names and digests of the files that the previous publish wrote. */
+function publishedIn(base: string, own: readonly string[]): readonly (readonly [string, string])[] {
+  const bytes = readInside(base, "execution.json");
+  const execution = bytes && executionSchema.safeParse(parsedJson(bytes.toString())).data;
+  if (bytes === undefined || execution === undefined) return [];
+  const listed = new Map(
+    execution.files
+      .filter(({ name }) => own.includes(name))
+      .map(({ name, digest }) => [name, digest.sha256]),
+  );
+  const sums = String(readInside(base, "SHA256SUMS")).replaceAll("\r\n", "\n");
+  const isOurs = sha256(Buffer.from(sums)) === listed.get("SHA256SUMS");
+  const summed = (isOurs ? sums.split("\n") : []).map(
+    (line) => [line.slice(66), line.slice(0, 64)] as const,
+  );
+  return [["execution.json", sha256(bytes)], ...listed, ...summed];
+}

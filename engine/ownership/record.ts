@@ -1,0 +1,68 @@
+import { appendFileSync, lstatSync, mkdirSync, readFileSync } from "node:fs";
+import path from "node:path";
+import { z } from "zod";
+import { parsedJson } from "../runs/differences.ts";
+
+// The record of the files that receipts wrote into one directory. It is a log with one JSON array per line. A file
+// is logged as `writing` before it appears and as `written` afterwards, so a killed process leaves no file
+// unrecorded. Lines are appended, so several processes can share a record.
+
+/** What is known about one owned path. */
+export type Entry = {
+  /** The SHA-256 digests that the file may have if nobody else changed it. */
+  readonly digests: readonly string[];
+  /** False if the write was announced but may never have happened. */
+  readonly isWritten: boolean;
+};
+
+const lineSchema = z.tuple([z.enum(["writing", "written"]), z.string(), z.string()]);
+
+/** A state, a digest and a path. */
+export type Line = z.infer<typeof lineSchema>;
+
+const header = "# receipts.owned/1: the files that receipts may replace or delete. Do not edit.\n";
+
+/** Reads a record, skipping damaged lines. Returns undefined if the path is taken by something else. */
+export function readRecord(file: string): Map<string, Entry> | undefined {
+  const entries = new Map<string, Entry>();
+  const stat = lstatSync(file, { throwIfNoEntry: false });
+  if (stat === undefined) return entries;
+  if (!stat.isFile()) return undefined;
+  const text = readFileSync(file, "utf8");
+  // The header itself is incomplete if the first write was interrupted.
+  if (!header.startsWith(text.split(/\r?\n/, 1)[0] ?? "")) return undefined;
+  for (const each of text.split("\n")) {
+    const line = lineSchema.safeParse(parsedJson(each)).data;
+    if (line !== undefined) apply(entries, line);
+  }
+  return entries;
+}
+
+/** Updates the entries with one line. */
+export function apply(entries: Map<string, Entry>, [state, digest, name]: Line): void {
+  const { digests = [], isWritten = false } = entries.get(name) ?? {};
+  if (state === "written") entries.set(name, { digests: [digest], isWritten: true });
+  else entries.set(name, { digests: [...new Set([...digests, digest])], isWritten });
+}
+
+export function appendToRecord(file: string, lines: readonly Line[]): void {
+  if (lines.length === 0) return;
+  mkdirSync(path.dirname(file), { recursive: true });
+  const isNew = (lstatSync(file, { throwIfNoEntry: false })?.size ?? 0) === 0;
+  // The leading line break ends a line that a killed process left incomplete.
+  appendFileSync(file, `${isNew ? header : "\n"}${linesText(lines)}`);
+}
+
+/** Returns the shortest record with these entries. */
+export function recordText(entries: ReadonlyMap<string, Entry>): string {
+  const lines = [...entries].flatMap(([name, { digests, isWritten }]) =>
+    digests.map(
+      (digest, at): Line => [isWritten && at === 0 ? "written" : "writing", digest, name],
+    ),
+  );
+  return `${header}${linesText(lines)}`;
+}
+
+function linesText(lines: readonly Line[]): string {
+  return lines.map((line) => `${JSON.stringify(line)}\n`).join("");
+}

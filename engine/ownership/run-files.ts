@@ -1,0 +1,135 @@
+import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { z } from "zod";
+import { acceptedFolder, artifactsFolder, inRoot, manifestPath } from "../project.ts";
+import { parsedJson, sha256 } from "../runs/differences.ts";
+import { UnusableFile } from "../runs/unusable-file.ts";
+import { readInside } from "./files.ts";
+import { changeFiles, checkWritable, type OwnedDirectory, shownPath } from "./owned-directory.ts";
+
+// Which files belong to which run, in the artifacts directory and in `accepted/`. Both records are local: in a fresh
+// clone, and in a project of an earlier release, the manifest's digests identify the files.
+
+const emptyDigest = sha256(Buffer.of());
+
+const reuseSchema = z.object({
+  schema: z.literal("receipts.reuse/1"),
+  runs: z.record(z.string(), z.object({ files: z.record(z.string(), z.string()) })),
+});
+
+/** Returns the directory of the latest outputs. `runs` are those whose accepted digests identify files there. */
+export function artifactsDirectory(runs: readonly Run[] = []): OwnedDirectory {
+  const base = inRoot(artifactsFolder);
+  return {
+    base,
+    record: inRoot(artifactsFolder, ".owned-artifacts"),
+    listed: () => [...runs.flatMap(digestsOf), ...listedByCache(base)],
+    mayRestore: (_, isWritten) => isWritten,
+    adoptsIdentical: true,
+  };
+}
+
+/** Returns the directory of the accepted outputs of these runs. */
+export function acceptedDirectory(runs: readonly Run[]): OwnedDirectory {
+  const listed = runs.flatMap((run) =>
+    digestsOf(run).filter(
+      // An empty stream has no accepted file.
+      ([name, digest]) => digest !== emptyDigest || !streamsOf(run).includes(name),
+    ),
+  );
+  const names = new Set(listed.map(([name]) => name));
+  return {
+    base: inRoot(acceptedFolder),
+    record: inRoot(artifactsFolder, ".owned-accepted"),
+    listed: () => listed,
+    mayRestore: (name) => names.has(name),
+    adoptsIdentical: true,
+  };
+}
+
+/** Throws `UnusableFile` unless the outputs of `selected` can be stored. `runs` are all runs of the manifest. */
+export function checkArtifacts(selected: readonly Run[], runs: readonly Run[]): void {
+  for (const run of selected) checkOverlap(run, runs);
+  const names = ["rerun.json", "reuse.json", ...selected.flatMap(namesOf)];
+  const isFullPass = selected.length === runs.length;
+  checkWritable(artifactsDirectory(runs), names, () => isFullPass);
+}
+
+/** Deletes every owned artifact. */
+export function clearArtifacts(runs: readonly Run[]): void {
+  changeFiles(artifactsDirectory(runs), { remove: () => true });
+}
+
+/**
+ * Deletes the accepted files and the artifacts of one run. `runs` are all runs of the manifest, so that the files of
+ * a nested ID stay. Returns the paths of the files that were kept because their content changed.
+ */
+export function removeRunFiles(run: Run, runs: readonly Run[]): readonly string[] {
+  const remove = belongsTo(run, runs);
+  const directories = [acceptedDirectory([run]), artifactsDirectory([run])];
+  for (const directory of directories) checkWritable(directory, [], remove);
+  return directories.flatMap((directory) =>
+    changeFiles(directory, { remove }).map((name) => shownPath(directory.base, name)),
+  );
+}
+
+/** Returns a test for whether a path is one of a run's present or former outputs, and not another run's. */
+export function belongsTo(run: Run, runs: readonly Run[]): (name: string) => boolean {
+  const others = runs.filter(({ id }) => id !== run.id && areNested(id, run.id));
+  const own = new Set([run, ...runs.filter(({ id }) => id === run.id)].flatMap(namesOf));
+  const theirs = new Set(others.flatMap(namesOf));
+  const nested = others.filter(({ id }) => isBelow(id, run.id));
+  return (name) =>
+    !theirs.has(name) &&
+    (own.has(name) || (isBelow(name, run.id) && !nested.some(({ id }) => isBelow(name, id))));
+}
+
+/** Throws if an output of a run would be stored at the path of another run's output or directory. */
+function checkOverlap(run: Run, runs: readonly Run[]): void {
+  for (const other of runs.filter(({ id }) => id !== run.id && areNested(id, run.id))) {
+    const theirs = namesOf(other);
+    const shared = namesOf(run).find((name) =>
+      theirs.some((it) => it === name || areNested(it, name)),
+    );
+    if (shared === undefined) continue;
+    throw new UnusableFile(
+      `${manifestPath}: the outputs of ${run.id} and ${other.id} overlap at ${shared}. Give one of the runs another ID.`,
+    );
+  }
+}
+
+function isBelow(name: string, directory: string): boolean {
+  return name.startsWith(`${directory}/`);
+}
+
+function areNested(one: string, other: string): boolean {
+  return isBelow(one, other) || isBelow(other, one);
+}
+
+function streamsOf({ id }: Run): readonly string[] {
+  return [`${id}/stdout.txt`, `${id}/stderr.txt`];
+}
+
+function namesOf(run: Run): readonly string[] {
+  return [...run.products.map(({ name }) => `${run.id}/${name}`), ...streamsOf(run)];
+}
+
+function digestsOf({ id, products, byproducts }: Run): readonly (readonly [string, string])[] {
+  const streams = byproducts.map(({ name, digest }) => ({ name: `${name}.txt`, digest }));
+  return [...products, ...streams].flatMap(({ name, digest }) =>
+    digest === undefined ? [] : [[`${id}/${name}`, digest.sha256] as const],
+  );
+}
+
+/** Returns `rerun.json`, `reuse.json` and the outputs in the latter, if receipts wrote these two. */
+function listedByCache(base: string): readonly (readonly [string, string])[] {
+  const documents = ["rerun", "reuse"].flatMap((kind) => {
+    const bytes = readInside(base, `${kind}.json`);
+    const start = new RegExp(`^\\{\\s*"schema": ?"receipts\\.${kind}/\\d+"`);
+    return bytes && start.test(bytes.toString()) ? [[`${kind}.json`, sha256(bytes)] as const] : [];
+  });
+  const cache = reuseSchema.safeParse(parsedJson(String(readInside(base, "reuse.json")))).data;
+  const outputs = Object.entries(cache?.runs ?? {}).flatMap(([id, { files }]) =>
+    Object.entries(files).map(([name, digest]) => [`${id}/${name}`, digest] as const),
+  );
+  return [...documents, ...outputs];
+}
