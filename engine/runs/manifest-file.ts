@@ -1,7 +1,6 @@
 import { readFile } from "node:fs/promises";
 import type { Manifest, Run } from "@receipts/formats/engine/manifest.ts";
 import { decodeManifest } from "@receipts/formats/engine/manifest.ts";
-import { ZodError } from "zod";
 import { inRoot, manifestPath } from "../project.ts";
 import { UnusableFile } from "./unusable-file.ts";
 
@@ -22,11 +21,6 @@ export async function readManifest(): Promise<ManifestFile> {
 }
 
 function describe(error: unknown): string {
-  if (error instanceof ZodError) {
-    return error.issues
-      .map(({ path, message }) => `/${path.map(String).join("/")}: ${message}`)
-      .join("; ");
-  }
   return error instanceof Error ? error.message : String(error);
 }
 

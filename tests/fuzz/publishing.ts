@@ -1,7 +1,7 @@
 import path from "node:path";
 import { decodeManifest } from "@receipts/formats/engine/manifest.ts";
+import { SchemaMismatch } from "@receipts/formats/json/schema-problems.ts";
 import { audit, sha256Of } from "receipts/audit/standalone/index.ts";
-import { ZodError } from "zod";
 import { stepIn } from "../../site/islands/interleaving/step-address.ts";
 import { decodeFragment } from "../../site/islands/workbench/fragment.ts";
 import { nearly } from "./mutate.ts";
@@ -37,7 +37,7 @@ const manifest: Subject = {
       return "taken";
     } catch (error) {
       const isKnown =
-        error instanceof ZodError ||
+        error instanceof SchemaMismatch ||
         (error instanceof SyntaxError && /^\d+:\d+: /.test(error.message)) ||
         (error instanceof Error && error.message.startsWith("duplicate run ID "));
       must(isKnown, String(error));

@@ -46,7 +46,12 @@ describe("the manifest", () => {
       text({ ...run, materials: [{ name: "a", digest: { sha256: "ab" } }] }),
       "64",
     ],
-    ["an upper-case id", text({ ...run, id: "Demo/one" }), "lower-case"],
+    ["an upper-case id", text({ ...run, id: "Demo/one" }), /^\/runs\/0\/id: lower-case[^\n]*$/],
+    [
+      "an empty run, listing five problems",
+      text({}),
+      /^(\/runs\/0\/\w+: [^;\n]+; ){5}and \d+ more$/,
+    ],
   ] as const)("refuses %s", ([, source, message]) => {
     expect(() => decodeManifest(source)).toThrow(message);
   });

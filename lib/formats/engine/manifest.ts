@@ -1,6 +1,7 @@
 import * as z from "zod";
 import { encodeWith } from "../json/encode-with.ts";
 import { parsePlainJson } from "../json/plain-json.ts";
+import { parseWith } from "../json/schema-problems.ts";
 
 /**
  * Repository-relative, POSIX, never leaving its folder. A published schema carries a pattern without its
@@ -100,11 +101,11 @@ export function encodeManifest(manifest: Manifest): string {
 }
 
 /**
- * Reads a manifest's text. Throws a zod error that names the field, a SyntaxError that names the line, or
+ * Reads a manifest's text. Throws a `SchemaMismatch` that names the field, a SyntaxError that names the line, or
  * an error on a repeated id.
  */
 export function decodeManifest(text: string): Manifest {
-  const manifest = manifestSchema.parse(parsePlainJson(text));
+  const manifest = parseWith(manifestSchema, parsePlainJson(text));
   const ids = new Set<string>();
   for (const { id } of manifest.runs) {
     if (ids.has(id)) throw new Error(`duplicate run ID ${id}`);
