@@ -13,6 +13,12 @@ const format = {
   },
 } as const satisfies Flags;
 
+const allowUnavailable = {
+  "allow-unavailable": {
+    about: "use the accepted result of a run that cannot be executed here, instead of failing",
+  },
+} as const satisfies Flags;
+
 const exitMax = 255;
 
 const init = command({
@@ -87,8 +93,10 @@ the markers in Markdown files. accepted.html shows each change, and accepted.md 
 the same for a pull request; both are in .receipts/, or in build/ if the project
 has no .receipts/. Results cannot be accepted in CI.
 
-Exit codes: 0 success; 1 a run failed and nothing was accepted; 2 the command
-could not run.`,
+Records the installed tool versions, and resolves merge conflicts in the manifest.
+
+Exit codes: 0 success; 1 a run could not be accepted (the others were); 2 the
+command could not run.`,
   operands: { ids: { about: "only these runs", isMany: true, isOptional: true } },
   flags: { preview: { about: "write the two reports, but accept nothing" } },
   run: async ({ ids, preview }) =>
@@ -116,7 +124,9 @@ const publish = command({
   about:
     "rerun everything, then write the inputs, outputs and digests to a directory that anyone can audit",
   operands: { folder: { takes: "directory", about: "a built site, or a new directory" } },
-  run: async ({ folder }) => (await import("./commands/publish.ts")).publish(folder),
+  flags: allowUnavailable,
+  run: async ({ folder, "allow-unavailable": allowUnavailable }) =>
+    (await import("./commands/publish.ts")).publish(folder, { allowUnavailable }),
 });
 
 export const auditEntry = {
@@ -154,7 +164,9 @@ const pullRequest = command({
   notes: `
 The receipts GitHub Action runs this command. It posts a comment with
 GITHUB_TOKEN. If the token is read-only, the report is only in the job summary.`,
-  run: async () => (await import("./workflow/pull-request.ts")).pullRequest(),
+  flags: allowUnavailable,
+  run: async ({ "allow-unavailable": allowUnavailable }) =>
+    (await import("./workflow/pull-request.ts")).pullRequest({ allowUnavailable }),
 });
 
 export const receipts: Program = {

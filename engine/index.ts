@@ -4,7 +4,7 @@ import { sinceDeploy } from "./publishing/previous.ts";
 import { type Published, publish } from "./publishing/publish.ts";
 import type { Judged } from "./runs/compare.ts";
 import { providedByProject } from "./runs/provided-by-project.ts";
-import { canPublish, explanation, tally } from "./runs/report.ts";
+import { canPublish, explanation, tally, toolNotes } from "./runs/report.ts";
 import { type Rerun as EngineRerun, rerunAll } from "./runs/rerun-all.ts";
 
 // The engine's public API, for programs such as a site builder's integration.
@@ -65,6 +65,7 @@ export async function refresh({
   }
   for (const each of troubled) log(explanation(each));
   log(tally(rerun.judged));
+  for (const note of toolNotes(rerun.judged)) log(note);
   const runs = rerun.judged.map(({ row, findings: _, ...outcome }) => ({ id: row.id, ...outcome }));
   return { ...rerun, runs };
 }

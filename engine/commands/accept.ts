@@ -1,5 +1,6 @@
 import { complain, say } from "@receipts/command-line/terminal.ts";
 import { encodeManifest } from "@receipts/formats/engine/manifest.ts";
+import { acceptable } from "../accepting/acceptable.ts";
 import { changesOf } from "../accepting/changes.ts";
 import { changesMarkdown } from "../accepting/markdown.ts";
 import { changesPage } from "../accepting/page.ts";
@@ -8,9 +9,11 @@ import { saveEdited } from "../ownership/edit-file.ts";
 import { writeAcceptReports } from "../ownership/reports.ts";
 import { acceptedFolder, manifestPath, reportsFolder } from "../project.ts";
 import { writeAccepted } from "../runs/accepted.ts";
+import type { Judged } from "../runs/compare.ts";
 import { explanation, progressLine } from "../runs/report.ts";
 import { rerunAll } from "../runs/rerun-all.ts";
 import type { Provided } from "../runs/starting/provided.ts";
+import { toolChanges } from "../runs/tools.ts";
 
 const pagePath = `${reportsFolder}/accepted.html`;
 
@@ -39,23 +42,18 @@ export async function accept(
     twice: true,
     onJudged: (each) => say(progressLine(each)),
   });
-  const { judged, executions, before, after } = done;
-  const unknown = ids.filter((id) => !judged.some(({ row }) => row.id === id));
+  const unknown = ids.filter((id) => !done.judged.some(({ row }) => row.id === id));
   if (unknown.length > 0) {
     complain(`accept: unknown run ${unknown.join(", ")}. See ${manifestPath} for the run IDs.`);
     return 2;
   }
-  const failed = judged.filter(({ verdict }) => verdict === "fail");
-  if (failed.length > 0) {
-    for (const each of failed) say(`\n${explanation(each)}`);
-    complain("\naccept: a failed run cannot be accepted. Nothing was written.");
-    return 1;
-  }
+  const { rejected, accepted } = acceptable(done);
+  const { judged, executions, before, after } = accepted;
   const changes = await changesOf(judged, executions, before.runs);
   writeAcceptReports(changesPage(changes), changesMarkdown(changes));
   if (previewOnly) {
     say(`\nNothing was accepted. See ${pagePath} for the changes.`);
-    return 0;
+    return reportRejected(rejected);
   }
   for (const { row, verdict, findings } of judged) {
     if (verdict === "unknown") say(`new: ${row.id}`);
@@ -67,12 +65,26 @@ export async function accept(
   });
   writeAccepted(results, before.runs);
   saveEdited(manifestPath, encodeManifest(after));
-  for (const sentence of await checkMarkedFiles(done, { write: true })) say(sentence);
+  for (const [row] of results) {
+    for (const change of toolChanges(row)) say(`${row.id}: recorded ${change}`);
+  }
+  for (const sentence of await checkMarkedFiles(accepted, { write: true })) say(sentence);
   const changed = judged.filter(
     ({ row, verdict }) => verdict !== "good" && executions.has(row.id),
   ).length;
   say(
-    `\n${changed} of ${judged.length} results accepted. Review the changes in ${pagePath}, or with: git diff ${manifestPath} ${acceptedFolder}`,
+    `\n${changed} of ${done.judged.length} results accepted. Review the changes in ${pagePath}, or with: git diff ${manifestPath} ${acceptedFolder}`,
   );
-  return 0;
+  return reportRejected(rejected);
+}
+
+/** Explains why runs cannot be accepted, and returns the exit status. */
+function reportRejected(rejected: readonly Judged[]): number {
+  if (rejected.length === 0) return 0;
+  for (const each of rejected) say(`\n${explanation(each)}`);
+  const ids = rejected.map(({ row }) => row.id).join(", ");
+  complain(
+    `\naccept: ${ids} cannot be accepted, and stayed unchanged. Fix the errors above, then accept again.`,
+  );
+  return 1;
 }

@@ -2,15 +2,21 @@ import path from "node:path";
 import { complain, say } from "@receipts/command-line/terminal.ts";
 import { publishInto, ResultMismatchError, refresh } from "../index.ts";
 import { checkTarget } from "../ownership/publish-target.ts";
+import { unavailableError } from "../runs/report.ts";
 import { projectManifest } from "./project-manifest.ts";
 
 /** Executes every run, and puts results, sources and the auditor into `folder`. Returns the exit status. */
-export async function publish(folder: string): Promise<number> {
+export async function publish(
+  folder: string,
+  { allowUnavailable }: { readonly allowUnavailable: boolean },
+): Promise<number> {
   await projectManifest();
   checkTarget(path.resolve(folder));
   const startedOn = new Date();
   try {
     const rerun = await refresh({ all: true, log: say });
+    const skipped = allowUnavailable ? undefined : unavailableError(rerun.judged);
+    if (skipped !== undefined) throw new ResultMismatchError(skipped);
     const { files, bytes } = await publishInto(path.resolve(folder), rerun, { startedOn });
     say(`${files} files, ${Math.ceil(bytes / 1024)} kB in ${folder}`);
     say(`To audit them: node ${path.join(folder, "audit.mjs")}`);

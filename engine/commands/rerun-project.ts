@@ -10,6 +10,8 @@ type Options = {
   readonly all: boolean;
   readonly twice: boolean;
   readonly json: boolean;
+  /** Fails if a run cannot be executed on this machine. */
+  readonly mustExecute?: boolean;
   /** A part of the runs, as typed: `2/3`. */
   readonly shard?: string | undefined;
   readonly save?: string | undefined;
@@ -19,7 +21,7 @@ type Options = {
 /** Executes a project's changed runs, or all of them, and returns the exit status. */
 export async function rerunProject(
   only: string | undefined,
-  { all, twice, json, shard: typed, save, builder }: Options,
+  { all, twice, json, mustExecute = false, shard: typed, save, builder }: Options,
 ): Promise<number> {
   const shard = typed === undefined ? undefined : readShard(typed);
   if (typed !== undefined && shard === undefined) {
@@ -34,6 +36,6 @@ export async function rerunProject(
   const reuse = !all && !twice && mayReuse(process.env);
   return rerun(
     { only, shard },
-    { provided: await providedByProject(), twice, json, reuse, save, builder },
+    { provided: await providedByProject(), twice, json, reuse, mustExecute, save, builder },
   );
 }

@@ -4,10 +4,18 @@ import { encodeBuilders } from "@receipts/formats/engine/builders.ts";
 import { encodeRerunReport } from "@receipts/formats/engine/rerun-report.ts";
 import { checkMarkedFiles } from "../markdown/marked-files.ts";
 import { thisBuilder } from "../publishing/builders.ts";
+import { lineEndingFix } from "../runs/line-endings.ts";
 import { readManifest } from "../runs/manifest-file.ts";
 import { followed } from "../runs/progress.ts";
-import { canPublish, explanation, reportToWorkflow, tally } from "../runs/report.ts";
-import { rerunAll } from "../runs/rerun-all.ts";
+import {
+  canPublish,
+  explanation,
+  reportToWorkflow,
+  tally,
+  toolNotes,
+  unavailableError,
+} from "../runs/report.ts";
+import { type Rerun, rerunAll } from "../runs/rerun-all.ts";
 import { type Selection, selected } from "../runs/selection.ts";
 import { saveShard } from "../runs/shards.ts";
 import type { Provided } from "../runs/starting/provided.ts";
@@ -18,6 +26,8 @@ type Options = {
   readonly json: boolean;
   /** Reuses the last results of runs whose inputs have not changed. */
   readonly reuse?: boolean;
+  /** Fails if a run cannot be executed on this machine. */
+  readonly mustExecute?: boolean;
   readonly save?: string | undefined;
   readonly builder?: string | undefined;
 };
@@ -25,9 +35,9 @@ type Options = {
 /** Executes the selected rows, prints the verdict on each, and returns the exit status. */
 export async function rerun(
   selection: Selection,
-  { provided, twice, json, reuse = false, save, builder }: Options,
+  { provided, twice, json, reuse = false, mustExecute = false, save, builder }: Options,
 ): Promise<number> {
-  const { manifest } = await readManifest();
+  const { text, manifest } = await readManifest();
   const ids = manifest.runs.map(({ id }) => id);
   if (selected(ids, { ...selection, shard: undefined }).length === 0) {
     complain(`No run matches "${selection.only ?? ""}". See deploy-manifest.json for the run IDs.`);
@@ -44,7 +54,7 @@ export async function rerun(
     onStarted: progress.started,
     onJudged: progress.judged,
   });
-  const { judged, sameText, report } = done;
+  const { judged, report } = done;
   if (save !== undefined) await saveShard(save, done);
   if (builder !== undefined) await writeFile(builder, encodeBuilders(thisBuilder(done)));
   for (const each of judged.filter(({ verdict }) => verdict !== "good")) {
@@ -52,19 +62,32 @@ export async function rerun(
   }
   await reportToWorkflow(judged);
   tell(`\n${tally(judged)}`);
+  for (const note of toolNotes(judged)) tell(note);
   const open = [...done.executions.values()].filter(({ guard }) => guard === "folder").length;
   if (open > 0) {
     tell(`${open} ran without a sandbox: bubblewrap (bwrap) is not available on this machine.`);
   }
-  if (canPublish(judged) && !sameText) {
-    tell(
-      "deploy-manifest.json is not in canonical form. Run `npx --no -- receipts accept` to rewrite it.",
+  const problems = await otherProblems(done, text);
+  const skipped = mustExecute ? unavailableError(judged) : undefined;
+  if (skipped !== undefined) problems.push(skipped);
+  for (const problem of problems) tell(problem);
+  if (json) process.stdout.write(encodeRerunReport(report));
+  return canPublish(judged) && problems.length === 0 ? 0 : 1;
+}
+
+/** Returns what fails a rerun apart from the verdicts: the manifest's form and the figures in Markdown. */
+async function otherProblems(done: Rerun, manifestText: string): Promise<string[]> {
+  const problems: string[] = [];
+  if (canPublish(done.judged) && !done.sameText) {
+    problems.push(
+      manifestText.includes("\r\n")
+        ? `deploy-manifest.json has CRLF line endings. ${lineEndingFix}.`
+        : "deploy-manifest.json is not in canonical form. Run `npx --no -- receipts accept` to rewrite it.",
     );
   }
   const stale = await checkMarkedFiles(done, { write: false });
-  for (const sentence of stale) tell(sentence);
+  problems.push(...stale);
   if (stale.length > 0)
-    tell("Run `npx --no -- receipts accept` to update the figures in Markdown files.");
-  if (json) process.stdout.write(encodeRerunReport(report));
-  return canPublish(judged) && sameText && stale.length === 0 ? 0 : 1;
+    problems.push("Run `npx --no -- receipts accept` to update the figures in Markdown files.");
+  return problems;
 }

@@ -5,7 +5,9 @@ import { artifactsFolder, manifestPath } from "../project.ts";
 import { acceptedOf, acceptedPath, filesOf, type Outputs, readAccepted } from "./accepted.ts";
 import { differencesBetween, sha256 } from "./differences.ts";
 import type { Execution } from "./execute.ts";
+import { lineEndingChange, lineEndingFix } from "./line-endings.ts";
 import { lineOf } from "./manifest-file.ts";
+import { toolChanges } from "./tools.ts";
 
 /** A row as it really ran, with every digest filled in, and its verdict. */
 export type Judged = {
@@ -44,7 +46,11 @@ export async function judge(run: Run, execution: Execution, manifestText: string
   const ran = { row: rowOf(run, execution), exitCode: execution.exitCode };
   const { row } = ran;
   const faults = faultsOf(run, execution);
-  if (faults.length > 0) return { ...ran, verdict: "fail", findings: faults };
+  if (faults.length > 0) {
+    // A script often fails because git converted its line endings.
+    const converted = changedInputs(run, execution.materials).filter(isAboutLineEndings);
+    return { ...ran, verdict: "fail", findings: [...faults, ...converted] };
+  }
   const isNew = [...run.materials, ...run.products, ...run.byproducts].some(
     ({ digest }) => digest === undefined,
   );
@@ -53,7 +59,7 @@ export async function judge(run: Run, execution: Execution, manifestText: string
     return { ...ran, verdict: "unknown", findings: [finding("process", run.id, message)] };
   }
   const findings = [
-    ...changed("material", run.materials, row.materials),
+    ...changedInputs(run, execution.materials),
     ...(await changedOutputs(run, row, execution)),
   ].map((each) => ({
     ...each,
@@ -70,12 +76,45 @@ export async function heldToAccepted(judged: Judged): Promise<Judged> {
   if (judged.verdict !== "good") return judged;
   const { wrong } = await acceptedOf(judged.row);
   if (wrong.length === 0) return judged;
-  const findings = wrong.map((file) => {
+  const findings = wrong.map(async (file) => {
     const path = acceptedPath(judged.row, file);
-    const message = `matches ${manifestPath}, but ${path} does not: that file was edited or is missing`;
+    const message = `matches ${manifestPath}, but ${path} does not: that file ${await whyNotAccepted(judged.row, file)}`;
     return { ...finding("product", file, message), source: { path, line: 1 } };
   });
-  return { ...judged, verdict: "bad", findings };
+  return { ...judged, verdict: "bad", findings: await Promise.all(findings) };
+}
+
+/** Says why a run's file in `accepted/` does not match its digest, such as `was edited or is missing`. */
+export async function whyNotAccepted(run: Run, file: string): Promise<string> {
+  const output =
+    run.products.find(({ name }) => name === file) ??
+    run.byproducts.find(({ name }) => `${name}.txt` === file);
+  const change = lineEndingChange(await readAccepted(run, file), output?.digest?.sha256);
+  return change === undefined ? "was edited or is missing" : `${change}. ${lineEndingFix}`;
+}
+
+/** Returns a finding for each input that differs from its accepted version. */
+export function changedInputs(
+  run: Run,
+  materials: ReadonlyMap<string, Buffer>,
+): readonly Finding[] {
+  const read = run.materials.map(({ name }) => ({ name, digest: digestOf(materials.get(name)) }));
+  return changed("material", run.materials, read).map((each) => {
+    const change = lineEndingChange(materials.get(each.name), each.accepted);
+    return change === undefined ? each : { ...each, message: `${change}. ${lineEndingFix}` };
+  });
+}
+
+export function isAboutLineEndings({ message }: Finding): boolean {
+  return message.endsWith(lineEndingFix);
+}
+
+/** Adds changed tool versions, as a possible cause, to the findings of an executed run that differs or failed. */
+export function withToolChanges(judged: Judged): Judged {
+  const { row, verdict, findings } = judged;
+  if (verdict !== "bad" && verdict !== "fail") return judged;
+  const changes = toolChanges(row).map((each) => finding("process", row.id, `used ${each}`));
+  return { ...judged, findings: [...findings, ...changes] };
 }
 
 /**
@@ -90,10 +129,11 @@ export function judgeUnavailable(
   const said = finding("requires", run.requires.join(", "), reason);
   if (accepted === undefined) {
     const message = "has no accepted result to show instead";
-    return { row: run, verdict: "unknown", findings: [said, finding("process", run.id, message)] };
+    const converted = changedInputs(run, materials).filter(isAboutLineEndings);
+    const findings = [said, finding("process", run.id, message), ...converted];
+    return { row: run, verdict: "unknown", findings };
   }
-  const read = run.materials.map(({ name }) => ({ name, digest: digestOf(materials.get(name)) }));
-  const findings = changed("material", run.materials, read).map((each) => ({
+  const findings = changedInputs(run, materials).map((each) => ({
     ...each,
     source: { path: manifestPath, line: lineOf(manifestText, run, each.name) },
   }));
@@ -203,7 +243,9 @@ async function changedOutputs(
     found.map(async (each) => {
       const file = each.part === "product" ? each.name : `${each.name}.txt`;
       const bytes = filesOf(execution).get(file);
-      return bytes === undefined ? each : { ...each, ...(await explain(run, file, bytes)) };
+      if (bytes === undefined) return each;
+      const message = lineEndingChange(bytes, each.accepted) ?? each.message;
+      return { ...each, message, ...(await explain(run, file, bytes)) };
     }),
   );
 }

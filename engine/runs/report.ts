@@ -1,6 +1,7 @@
 import type { Finding } from "@receipts/formats/engine/rerun-report.ts";
-import type { Judged } from "./compare.ts";
+import { isAboutLineEndings, type Judged } from "./compare.ts";
 import { htmlText } from "./html-text.ts";
+import { toolChanges } from "./tools.ts";
 import { typedCommand } from "./typed-command.ts";
 
 const digestShown = 12;
@@ -36,6 +37,22 @@ export function canPublish(judged: readonly Judged[]): boolean {
   return judged.every(({ verdict }) => verdict === "good" || verdict === "unavailable");
 }
 
+/** Returns the error for a command that needs every run to be executed; undefined if none is unavailable. */
+export function unavailableError(judged: readonly Judged[]): string | undefined {
+  const ids = judged.filter(({ verdict }) => verdict === "unavailable").map(({ row }) => row.id);
+  if (ids.length === 0) return undefined;
+  return `${ids.join(", ")} could not be executed on this machine. Provide the missing requirements, or pass --allow-unavailable to use the accepted results unchecked.`;
+}
+
+/** Returns a line for each changed tool version with which runs still reproduced their accepted results. */
+export function toolNotes(judged: readonly Judged[]): readonly string[] {
+  const good = judged.filter(({ verdict }) => verdict === "good");
+  return [...new Set(good.flatMap(({ row }) => toolChanges(row)))].map(
+    (change) =>
+      `Results were reproduced with ${change}. To record the new version: npx --no -- receipts accept`,
+  );
+}
+
 /** Returns the line to print when a run ends; ids are padded to `width`. */
 export function progressLine({ row, exitCode, verdict }: Judged, width = 0): string {
   const digests = row.products.map(
@@ -49,7 +66,10 @@ export function progressLine({ row, exitCode, verdict }: Judged, width = 0): str
 export function explanation({ row, verdict, findings }: Judged): string {
   const lines = [`${verdict}: ${row.id}`, `  ${typedCommand(row)}`];
   for (const finding of findings) lines.push(...findingLines(finding));
-  if (verdict === "bad" && !findings.some(({ part }) => part === "requires")) {
+  const needsOtherFix = findings.some(
+    (each) => each.part === "requires" || isAboutLineEndings(each),
+  );
+  if (verdict === "bad" && !needsOtherFix) {
     lines.push(`  To accept this change: npx --no -- receipts accept ${row.id}`);
   }
   return lines.join("\n");

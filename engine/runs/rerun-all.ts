@@ -8,7 +8,14 @@ import { changeFiles } from "../ownership/owned-directory.ts";
 import { artifactsDirectory, checkArtifacts, clearArtifacts } from "../ownership/run-files.ts";
 import { artifactsFolder, inRoot, root } from "../project.ts";
 import { acceptedOutputs, filesOf, type Outputs } from "./accepted.ts";
-import { heldToAccepted, type Judged, judge, judgeSecond, judgeUnavailable } from "./compare.ts";
+import {
+  heldToAccepted,
+  type Judged,
+  judge,
+  judgeSecond,
+  judgeUnavailable,
+  withToolChanges,
+} from "./compare.ts";
 import { parsedJson } from "./differences.ts";
 import type { Execution } from "./execute.ts";
 import { execute, plainSurroundings, readMaterials, strangeSurroundings } from "./execute.ts";
@@ -88,7 +95,7 @@ export async function rerunAll({
     const held = recalled && (await heldToAccepted(await judge(run, recalled, text)));
     // The machine may have caused a failure, by a time-out or a full disk, so the run is tried again.
     if (recalled !== undefined && held !== undefined && held.verdict !== "fail") {
-      const again = { ...held, isReused: true };
+      const again = { ...withToolChanges(held), isReused: true };
       executions.set(run.id, recalled);
       onJudged(again);
       return again;
@@ -202,9 +209,9 @@ export async function rerunOne(
     }
     const execution = await executed(plainSurroundings);
     const judged = await heldToAccepted(await judge(run, execution, text));
-    if (!twice && strange === undefined) return { judged, execution };
+    if (!twice && strange === undefined) return { judged: withToolChanges(judged), execution };
     const second = strange ?? (await executed(strangeSurroundings));
-    return { judged: judgeSecond(judged, execution, second), execution };
+    return { judged: withToolChanges(judgeSecond(judged, execution, second)), execution };
   } catch (error) {
     const reason = error instanceof Error ? error.message : String(error);
     const isLacking = error instanceof Unavailable;

@@ -1,6 +1,7 @@
 import { spawnSync } from "node:child_process";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { Unavailable } from "./requirements.ts";
+import { programNamed } from "./starting/program.ts";
 
 const versions = new Map<string, string | undefined>();
 const secondsMax = 20;
@@ -26,17 +27,33 @@ function askVersion(name: string): string | undefined {
   return /\d+(?:\.\d+)+/.exec(`${asked.stdout ?? ""}${asked.stderr ?? ""}`)?.[0];
 }
 
-/** Throws `Unavailable` when this machine lacks a tool of a run, or has another version of it. */
+/** Throws `Unavailable` when this machine lacks a tool of a run. Another version is no reason to skip it. */
 export function checkTools({ tools = [] }: Pick<Run, "tools">): void {
   for (const { name, version } of tools) {
-    const installed = installedVersion(name);
-    if (installed === undefined) {
+    if (installedVersion(name) === undefined && programNamed(name) === undefined) {
       throw new Unavailable(`${name} ${version} is required, but it is not installed`);
     }
-    if (!startsWith(installed, version)) {
-      throw new Unavailable(`${name} ${version} is required, but ${installed} is installed`);
-    }
   }
+}
+
+/** Describes each tool of a run whose installed version is not the recorded one. */
+export function toolChanges({ tools = [] }: Pick<Run, "tools">): readonly string[] {
+  return tools.flatMap(({ name, version }) => {
+    const installed = installedVersion(name);
+    if (installed !== undefined && startsWith(installed, version)) return [];
+    return [`${name} ${installed ?? "of an unknown version"} instead of ${version}`];
+  });
+}
+
+/** Returns the run with this machine's tool versions, each with as many components as the recorded one. */
+export function withInstalledTools(run: Run): Run {
+  if (run.tools === undefined) return run;
+  const tools = run.tools.map((tool) => {
+    const installed = installedVersion(tool.name)?.split(".");
+    const version = installed?.slice(0, tool.version.split(".").length).join(".");
+    return { ...tool, version: version ?? tool.version };
+  });
+  return { ...run, tools };
 }
 
 /** Tells whether a version is one of those that a declared one stands for: `3.11` for `3.11.4`. */

@@ -24,8 +24,10 @@ type Environment = Readonly<Record<string, string | undefined>>;
  * commenting fails.
  */
 export async function pullRequest({
+  allowUnavailable = false,
   environment = process.env,
 }: {
+  readonly allowUnavailable?: boolean;
   readonly environment?: Environment;
 } = {}): Promise<number> {
   if (environment["GITHUB_EVENT_NAME"] === "pull_request_target") {
@@ -34,7 +36,12 @@ export async function pullRequest({
     );
   }
   const event = pullRequestOf(environment);
-  const status = await rerunProject(undefined, { all: true, twice: true, json: false });
+  const status = await rerunProject(undefined, {
+    all: true,
+    twice: true,
+    json: false,
+    mustExecute: !allowUnavailable,
+  });
   if (event === undefined)
     say("This event is not a pull request, so there is no base commit to compare with.");
   else await show(await resultsOf(event), event, environment);

@@ -5,7 +5,7 @@ import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { afterAll, describe, expect, test } from "vitest";
 import { execute, strangeSurroundings } from "../execute.ts";
 import { Unavailable } from "../requirements.ts";
-import { checkTools, installedVersion, startsWith } from "../tools.ts";
+import { checkTools, installedVersion, startsWith, toolChanges } from "../tools.ts";
 import { hasBubblewrap } from "./bubblewrap.ts";
 import { chosenLocale } from "./locales.ts";
 import { underPermissions } from "./node.ts";
@@ -108,11 +108,11 @@ describe("a tool that a run declares", () => {
     );
   });
 
-  test("has to have the declared version", () => {
+  test("may have another version, which is reported", () => {
     const installed = installedVersion("python3");
-    expect(() => checkTools({ tools: [{ name: "python3", version: "2.7" }] })).toThrow(
-      `python3 2.7 is required, but ${installed} is installed`,
-    );
+    const run = { tools: [{ name: "python3", version: "2.7" }] };
+    expect(() => checkTools(run)).not.toThrow();
+    expect(toolChanges(run)).toEqual([`python3 ${installed} instead of 2.7`]);
     expect(["3.11", "3.11.4", "3.1"].map((each) => startsWith("3.11.4", each))).toEqual([
       true,
       true,
