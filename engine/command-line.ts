@@ -46,6 +46,12 @@ that it writes is an output.`,
     title: { takes: "text", about: "the title shown on pages" },
     exit: { takes: "n", about: "the expected exit code", whole: [0, exitMax], otherwise: 0 },
     reads: { takes: "file", about: "an input that the command does not name", many: "repeated" },
+    publish: {
+      takes: "file",
+      about: "an input to publish although git ignores it",
+      many: "repeated",
+    },
+    withhold: { takes: "file", about: "an input to pin, but never publish", many: "repeated" },
     needs: { takes: "program", about: "another program that the command starts", many: "repeated" },
   },
   run: async ({ id, command: typed, ...options }) =>

@@ -5,6 +5,7 @@ import { complain, say } from "@receipts/command-line/terminal.ts";
 import { encodeBuilders } from "@receipts/formats/engine/builders.ts";
 import { encodeDeployDiff } from "@receipts/formats/engine/deploy-diff.ts";
 import { mayReuse } from "receipts";
+import { withheldInputs } from "receipts/privacy/withheld-inputs.ts";
 import { inRoot } from "receipts/project.ts";
 import {
   disagreements,
@@ -119,6 +120,15 @@ async function orUnreadable(work: () => Promise<number>): Promise<number> {
   }
 }
 
+/** Refuses withheld inputs: the source pages, the in-page reruns and the take-home archives contain every input. */
+function requirePublicInputs({ after }: Rerun): void {
+  const withheld = [...withheldInputs(after.runs, inRoot()).keys()];
+  if (withheld.length === 0) return;
+  throw new UnusableFile(
+    `${withheld.join(", ")}: withheld, but this site shows every input. Use files that git does not ignore, and check that git is installed.`,
+  );
+}
+
 /** Runs, compares, renders, publishes: the whole path. Returns the exit status. */
 async function build(options: Options): Promise<number> {
   const { out, all, twice, elsewhere, evidence, joined } = options;
@@ -148,6 +158,7 @@ async function build(options: Options): Promise<number> {
     say(`\n${tally(rerun.judged)}: nothing was rendered.`);
     return 1;
   }
+  requirePublicInputs(rerun);
   const since = await sinceDeploy(previous, rerun);
   const builders = await withOthers(thisBuilder(rerun), options.builder);
   for (const sentence of disagreements(builders)) warn("Another builder", sentence);

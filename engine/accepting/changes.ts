@@ -1,6 +1,8 @@
 import { isUtf8 } from "node:buffer";
 import type { Run, Verdict } from "@receipts/formats/engine/manifest.ts";
 import { jsonDifferences } from "@receipts/formats/json/json-difference.ts";
+import { withheldInputs } from "../privacy/withheld-inputs.ts";
+import { root } from "../project.ts";
 import { acceptedPath, filesOf, readAccepted } from "../runs/accepted.ts";
 import type { Judged } from "../runs/compare.ts";
 import { parsedJson, sha256 } from "../runs/differences.ts";
@@ -28,7 +30,8 @@ export type FileChange = {
     | { readonly as: "places"; readonly places: readonly ValueChange[] }
     | { readonly as: "lines"; readonly lines: readonly LineChange[] }
     /** One version is missing or binary, so only digests can be shown. */
-    | { readonly as: "digests" };
+    | { readonly as: "digests" }
+    | { readonly as: "withheld" };
 };
 
 /** A value that differs between two JSON documents, as compact JSON; `undefined` where it is absent. */
@@ -53,6 +56,7 @@ export async function changesOf(
   before: readonly Run[],
 ): Promise<readonly RunChange[]> {
   const rows = new Map(before.map((run) => [run.id, run]));
+  const withheld = withheldInputs(before, root);
   const changes: RunChange[] = [];
   for (const { row, verdict } of judged) {
     const execution = executions.get(row.id);
@@ -60,7 +64,9 @@ export async function changesOf(
     changes.push({
       run: row,
       verdict,
-      sources: sourceChanges(rows.get(row.id) ?? row, execution),
+      sources: sourceChanges(rows.get(row.id) ?? row, execution).map((change) =>
+        withheld.has(change.path) ? withheldChange(change.path) : change,
+      ),
       results: await resultChanges(row, execution),
     });
   }
@@ -89,6 +95,11 @@ async function resultChanges(run: Run, execution: Execution): Promise<readonly F
     changes.push(fileChange(acceptedPath(run, file), "places", [before, after]));
   }
   return changes;
+}
+
+/** Returns the change of a withheld input, which shows neither its content nor its digests. */
+export function withheldChange(path: string): FileChange {
+  return { path, before: undefined, after: undefined, diff: { as: "withheld" } };
 }
 
 /** Compares two versions of a file: line by line, or place by place where `by` says so and it is JSON. */

@@ -43,7 +43,8 @@ function placeLine(
   return `${text(name)}: ${value(before)} → ${value(after)} (${code(file.path)}:${at.join(" → ")})`;
 }
 
-function digestLine({ path, before, after }: FileChange): string {
+function digestLine({ path, before, after, diff }: FileChange): string {
+  if (diff.as === "withheld") return `${code(path)}: changed (withheld)`;
   const short = (sha256: string | undefined) => sha256?.slice(0, 12) ?? "none";
   return `${code(path)}: ${short(before)} → ${short(after)}`;
 }
@@ -52,7 +53,7 @@ function linesOf(
   { diff }: FileChange,
   rest: (count: number) => readonly string[],
 ): readonly string[] {
-  if (diff.as === "digests") return [];
+  if (diff.as === "digests" || diff.as === "withheld") return [];
   if (diff.as === "lines") {
     const shown = diff.lines.slice(0, placesMax).map(diffLine);
     return [["```diff", ...shown, "```"].join("\n"), ...rest(diff.lines.length)];

@@ -60,7 +60,9 @@ function runSection(change: RunChange): string {
 }
 
 function fileDetails(file: FileChange, open: boolean): string {
-  const { path, before, after } = file;
+  const { path, before, after, diff } = file;
+  if (diff.as === "withheld")
+    return `<p><code>${htmlText(path)}</code> <span class="soft">changed (withheld)</span></p>`;
   const digests = `<p class="soft">sha256 <del><code>${before ?? "none"}</code></del><br>sha256 <ins><code>${after ?? "none"}</code></ins></p>`;
 
   return `<details${open ? " open" : ""}><summary><code>${htmlText(path)}</code> <span class="soft">${summaryOf(file)}</span></summary>
@@ -78,7 +80,7 @@ function summaryOf({ before, after, diff }: FileChange): string {
 
 function contentOf(file: FileChange): string {
   const { diff } = file;
-  if (diff.as === "digests") return "";
+  if (diff.as === "digests" || diff.as === "withheld") return "";
   if (diff.as === "lines") return `<pre>${diff.lines.map(lineHtml).join("\n")}</pre>`;
   return placeTable(diff.places.map((place) => ({ file, place })));
 }

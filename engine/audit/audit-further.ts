@@ -3,6 +3,7 @@ import os from "node:os";
 import path from "node:path";
 import { removeAfterUs } from "@receipts/disk/cleanup-on-exit.ts";
 import { decodeManifest, type Manifest, type Run } from "@receipts/formats/engine/manifest.ts";
+import { isWithheld } from "../privacy/withheld-inputs.ts";
 import { Unavailable } from "../runs/requirements.ts";
 import { inParallel } from "../runs/rerun-all.ts";
 import { longestFirst } from "../runs/selection.ts";
@@ -138,7 +139,8 @@ async function auditRuns(
       const program = programs.of(run);
       const differing = await rerunPublished(place, run, { program, folder, requirements });
       found.push(...differing);
-      tell(`${differing.length === 0 ? "same    " : "NOT SAME"} ${run.id}`);
+      const outcome = differing.length === 0 ? "same    " : "NOT SAME";
+      tell(`${run.materials.some(isWithheld) ? "withheld" : outcome} ${run.id}`);
     } catch (error) {
       if (!(error instanceof Unavailable)) throw error;
       const sentence = `Whether ${run.id} reproduces: ${error.message}.`;

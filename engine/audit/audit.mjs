@@ -124,7 +124,8 @@ async function readOrReport(copy, name, report) {
 var manifestName = "deploy-manifest.json";
 var sumsName = "SHA256SUMS";
 var executionName = "execution.json";
-var manifestSchema = "receipts.manifest/1";
+var firstManifestSchema = "receipts.manifest/1";
+var secondManifestSchema = "receipts.manifest/2";
 var executionSchema = "receipts.execution/1";
 
 // check-files.ts
@@ -325,30 +326,41 @@ async function claimByCrate(copy, claims, report) {
 // manifest.ts
 /** Returns the well-formed runs of a manifest. */
 function manifestRows(bytes) {
-  return listOf(parseObject(bytes)?.["runs"]).flatMap((run) => parseRun(run) ?? []);
+  const schema = schemaOf(bytes);
+  return listOf(parseObject(bytes)?.["runs"]).flatMap((run) => parseRun(run, schema) ?? []);
+}
+/** Returns the version that a manifest is checked against: the first, unless it names the second. */
+function schemaOf(bytes) {
+  const isSecond = parseObject(bytes)?.["schema"] === secondManifestSchema;
+  return isSecond ? secondManifestSchema : firstManifestSchema;
 }
 /** Returns the well-formed runs of a manifest, and reports the malformed ones. */
 function readRuns(bytes, report) {
   const manifest = parseObject(bytes);
-  if (manifest?.["schema"] !== manifestSchema) {
+  const schema = schemaOf(bytes);
+  if (manifest?.["schema"] !== schema) {
     const found = manifest === void 0 ? "is not a JSON object" : `has schema ${manifest["schema"]}`;
-    const sentence = `${manifestName} ${found}; expected ${manifestSchema}. No run was checked.`;
+    const sentence = `${manifestName} ${found}; expected ${firstManifestSchema} or ${secondManifestSchema}. No run was checked.`;
     addProblem(report, "could not check", manifestName, sentence);
     return [];
   }
   return listOf(manifest["runs"]).flatMap((entry, index) => {
-    const run = parseRun(entry);
+    const run = parseRun(entry, schema);
     if (run !== void 0) return [run];
     const sentence = `${manifestName} has a malformed run at /runs/${index}.`;
     addProblem(report, "could not check", manifestName, sentence);
     return [];
   });
 }
-function parseRun(run) {
+function parseRun(run, schema) {
   const { id, exitCode, directory } = run;
   const { worker } = Object(run["browser"]);
-  const [materials, products, byproducts] = ["materials", "products", "byproducts"].map(
-    (part) => parseFileList(run[part])
+  const inputs = run["materials"];
+  if (!Array.isArray(inputs)) return void 0;
+  const withheld = schema === secondManifestSchema ? inputs.filter(isWithheld) : [];
+  const published = inputs.filter((input) => !withheld.includes(input));
+  const [materials, products, byproducts] = [published, run["products"], run["byproducts"]].map(
+    parseFileList
   );
   if (typeof id !== "string" || typeof exitCode !== "number") return void 0;
   if (materials === void 0 || products === void 0 || byproducts === void 0) {
@@ -360,11 +372,16 @@ function parseRun(run) {
     command: stringsOf(run["command"]),
     exitCode,
     materials,
+    withheld: withheld.map(({ name }) => name),
     products,
     byproducts,
     requires: stringsOf(run["requires"]),
     ...typeof worker === "string" ? { worker } : {}
   };
+}
+function isWithheld(input) {
+  const { name, publish } = Object(input);
+  return typeof name === "string" && (publish === "name" || publish === "digest");
 }
 function stringsOf(list) {
   return Array.isArray(list) ? list.filter((item) => typeof item === "string") : [];
@@ -387,7 +404,7 @@ function parseFileList(list) {
   return files.length === list.length ? files : void 0;
 }
 /** Collects the manifest's claims: the inputs and outputs of each run, their schemas, and the audit program. */
-function claimByManifest(runs, claims) {
+function claimByManifest(runs, manifestSchema, claims) {
   const from = manifestName;
   const needSchema = (schema, where) => addClaim(claims, `schemas/${schema.replace("/", "-")}.json`, { from, where, schema });
   for (const { id, materials, products, byproducts } of runs) {
@@ -513,6 +530,13 @@ function gapsOf(copy, report, pagesListed) {
   }
   return report.trusted === "nothing" ? all : all.filter(({ gap }) => gap !== "origin");
 }
+/** Lists the runs whose inputs the publisher withheld. */
+function withheldGaps(runs) {
+  return runs.filter(({ withheld }) => withheld.length > 0).map(({ id, withheld }) => ({
+    gap: "withheld",
+    sentence: `Withheld inputs of ${id}: ${withheld.join(", ")}. The run cannot be repeated from this copy, and the published manifest can differ from the one in a checkout.`
+  }));
+}
 
 // audit.ts
 var readsAtOnce = 8;
@@ -541,7 +565,7 @@ async function audit(copy, options = {}) {
   const runs = readRuns(manifest, report);
   report.runs = runs.length;
   const claims = /* @__PURE__ */ new Map();
-  claimByManifest(runs, claims);
+  claimByManifest(runs, schemaOf(manifest), claims);
   report.heldByManifest = [...claims.values()].filter(
     (each) => each.some(({ sha256 }) => sha256 !== void 0)
   ).length;
@@ -556,7 +580,7 @@ async function audit(copy, options = {}) {
     options.onFile?.(name, names.length);
   });
   await findExtraFiles(copy, claims, report, pagesListed);
-  report.notChecked.push(...gapsOf(copy, report, pagesListed));
+  report.notChecked.push(...withheldGaps(runs), ...gapsOf(copy, report, pagesListed));
   const skipped = claims.size - names.length;
   if (skipped > 0)
     report.notChecked.push({ gap: "skipped", sentence: `${skipped} files that you skipped.` });

@@ -285,7 +285,7 @@ describe("a manifest that was written anew", () => {
   });
 
   test.for([
-    ["of another version", (all: Manifest) => ({ ...all, schema: "receipts.manifest/2" }), 1],
+    ["of another version", (all: Manifest) => ({ ...all, schema: "receipts.manifest/99" }), 1],
     ["without a run", (all: Manifest) => ({ ...all, runs: all.runs.slice(1) }), 1],
     ["with another exit status", first((run) => ({ ...run, exitCode: 1 })), 1],
     ["with a run that says nothing", first(() => ({})), 1],

@@ -1,5 +1,6 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { jsonDifferences } from "@receipts/formats/json/json-difference.ts";
+import { isWithheld } from "../privacy/withheld-inputs.ts";
 import { parsedJson, sha256 } from "../runs/differences.ts";
 import { type Execution, execute, plainSurroundings } from "../runs/execute.ts";
 import type { Requirements } from "../runs/requirements.ts";
@@ -24,6 +25,11 @@ export async function rerunPublished(
   run: Run,
   { program, folder, requirements }: Means,
 ): Promise<readonly Problem[]> {
+  const withheld = run.materials.filter(isWithheld).map(({ name }) => name);
+  if (withheld.length > 0) {
+    const sentence = `${run.id} was not rerun: the publisher withheld ${withheld.join(", ")}.`;
+    return [problem("could not check", run.id, sentence)];
+  }
   const missing: string[] = [];
   for (const { name, digest } of run.materials) {
     const bytes = await readPublished(place, `sources/${name}`, digest);

@@ -1,3 +1,4 @@
+import { statSync } from "node:fs";
 import path from "node:path";
 import { say } from "@receipts/command-line/terminal.ts";
 import { CannotRun } from "@receipts/command-line/world.ts";
@@ -5,13 +6,15 @@ import { encodeManifest, type Run } from "@receipts/formats/engine/manifest.ts";
 import { CannotPropose, type Proposal, proposeRun } from "../adding/propose-run.ts";
 import { saveEdited } from "../ownership/edit-file.ts";
 import { checkArtifacts } from "../ownership/run-files.ts";
-import { artifactsFolder, manifestPath, root } from "../project.ts";
+import { type InputChoices, withInputChoices } from "../privacy/input-lists.ts";
+import { withheldInputs } from "../privacy/withheld-inputs.ts";
+import { artifactsFolder, inRoot, manifestPath, root } from "../project.ts";
 import { providedByProject } from "../runs/provided-by-project.ts";
 import { Unavailable } from "../runs/requirements.ts";
 import { rerunAll } from "../runs/rerun-all.ts";
 import { projectManifest } from "./project-manifest.ts";
 
-export type AddOptions = {
+export type AddOptions = InputChoices & {
   readonly title: string | undefined;
   readonly exit: number;
   readonly reads: readonly string[];
@@ -25,7 +28,7 @@ export type AddOptions = {
 export async function add(
   id: string,
   command: readonly string[],
-  { title, exit, reads, needs }: AddOptions,
+  { title, exit, reads, needs, publish, withhold }: AddOptions,
 ): Promise<number> {
   const manifest = await projectManifest();
   const [program, ...args] = command;
@@ -40,20 +43,38 @@ export async function add(
     throw new CannotRun(`add: ${manifestPath} already has a run ${id}. Choose another ID.`);
   }
   const here = path.relative(root, process.cwd()).split(path.sep).join("/");
+  const inProject = (name: string) => path.posix.join(here, name);
+  const choices = { publish: publish.map(inProject), withhold: withhold.map(inProject) };
+  const chosen = [...choices.publish, ...choices.withhold];
+  const unusable = chosen.find(
+    (name) =>
+      name.startsWith("../") || !statSync(inRoot(name), { throwIfNoEntry: false })?.isFile(),
+  );
+  if (unusable !== undefined) {
+    throw new CannotRun(
+      `add: ${unusable} is not a file in the project. Pass --publish and --withhold the relative path of an input.`,
+    );
+  }
   const asked = {
     id,
     title: title ?? titleFrom(id),
     directory: here === "" ? "." : here,
     command: [program, ...args] satisfies Run["command"],
     exitCode: exit,
-    reads: reads.map((name) => path.posix.join(here, name)),
+    reads: [...reads.map(inProject), ...chosen],
     needs,
   };
-  const { run } = await proposed(asked);
+  const run = withInputChoices((await proposed(asked)).run, choices, manifest.runs);
   const runs = [...manifest.runs, run];
   checkArtifacts([run], runs);
   saveEdited(manifestPath, encodeManifest({ ...manifest, runs }));
   tellOf(run);
+  const withheld = withheldInputs(runs, root);
+  for (const { name } of run.materials.filter((input) => withheld.has(input.name))) {
+    say(
+      `${name} is withheld: its content will not be published. ${manifestPath} will contain its digest, from which anyone who can read your repository can guess a short secret.`,
+    );
+  }
   await rerunAll({
     provided: await providedByProject(),
     only: (each) => each === id,

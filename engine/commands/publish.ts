@@ -2,6 +2,7 @@ import path from "node:path";
 import { complain, say } from "@receipts/command-line/terminal.ts";
 import { publishInto, ResultMismatchError, refresh } from "../index.ts";
 import { checkTarget } from "../ownership/publish-target.ts";
+import { inputLists } from "../privacy/input-lists.ts";
 import { unavailableError } from "../runs/report.ts";
 import { projectManifest } from "./project-manifest.ts";
 
@@ -18,6 +19,7 @@ export async function publish(
     const skipped = allowUnavailable ? undefined : unavailableError(rerun.judged);
     if (skipped !== undefined) throw new ResultMismatchError(skipped);
     const { files, bytes } = await publishInto(path.resolve(folder), rerun, { startedOn });
+    for (const line of inputLists(rerun.after.runs)) say(line);
     say(`${files} files, ${Math.ceil(bytes / 1024)} kB in ${folder}`);
     say(`To audit them: node ${path.join(folder, "audit.mjs")}`);
     return 0;

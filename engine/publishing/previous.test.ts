@@ -193,7 +193,7 @@ describe("the history", () => {
   test.for([
     [
       "deploy-manifest.json",
-      (document: object) => ({ ...document, schema: "receipts.manifest/2" }),
+      (document: object) => ({ ...document, schema: "receipts.manifest/99" }),
       2,
     ],
     ["history.json", (document: object) => ({ ...document, schema: "receipts.history/2" }), 0],

@@ -10,6 +10,8 @@ import { decodeHistory, type History } from "@receipts/formats/engine/history.ts
 import { encodeManifest, type Product } from "@receipts/formats/engine/manifest.ts";
 import { z } from "zod";
 import { type PublishedCopy, placeOf } from "../audit/standalone/index.ts";
+import { publicManifest } from "../privacy/withheld-inputs.ts";
+import { root } from "../project.ts";
 import { differencesBetween, sha256 } from "../runs/differences.ts";
 import type { Rerun } from "../runs/rerun-all.ts";
 
@@ -100,8 +102,9 @@ export type SinceDeploy = { readonly previous: Previous | undefined; readonly di
 /** Returns the changes since a deploy, with JSON pointers where the old product can still be read. */
 export async function sinceDeploy(
   previous: Previous | undefined,
-  { after, executions, unavailable }: Pick<Rerun, "after" | "executions" | "unavailable">,
+  { after: pinned, executions, unavailable }: Pick<Rerun, "after" | "executions" | "unavailable">,
 ): Promise<SinceDeploy> {
+  const after = publicManifest(pinned, root);
   const { unchanged, runs } = changedRows(previous?.manifest, after);
   const explained = await Promise.all(
     runs.map(async (row) => {

@@ -7,6 +7,7 @@ import { encodeHistory } from "@receipts/formats/engine/history.ts";
 import { encodeManifest } from "@receipts/formats/engine/manifest.ts";
 import { auditProgram } from "../audit/program-file.ts";
 import { finishPublishing, publishRecord, replacePublished } from "../ownership/publish-target.ts";
+import { publicManifest, withheldInputs } from "../privacy/withheld-inputs.ts";
 import { root } from "../project.ts";
 import { filesOf } from "../runs/accepted.ts";
 import { sha256 } from "../runs/differences.ts";
@@ -56,9 +57,10 @@ const noOwnParts: OwnParts = { name: "Receipts", files: new Map(), packages: [] 
  */
 export async function publish(
   out: string,
-  executed: Executed,
+  rerun: Executed,
   { startedOn, since, builders, kept = new Map(), own = noOwnParts }: BuildInfo,
 ): Promise<Published> {
+  const executed = { ...rerun, after: publicManifest(rerun.after, root) };
   const folder = path.resolve(root, out);
   const stable = new Map([...(await stableFiles(executed)), ...own.files]);
   const names = [...stable.keys()].sort();
@@ -74,7 +76,10 @@ export async function publish(
     ...stable,
     ["SHA256SUMS", Buffer.from(sums.join(""))] as const,
     ...volatileFiles(executed, execution, { since, own }),
-    ["builders.json", Buffer.from(encodeBuilders(builders))] as const,
+    [
+      "builders.json",
+      Buffer.from(encodeBuilders({ ...builders, manifest: execution.manifest })),
+    ] as const,
   ]);
   replacePublished(folder, files, own.formerFiles?.keys() ?? []);
 
@@ -131,14 +136,17 @@ async function stableFiles({
   after,
 }: Executed): Promise<ReadonlyMap<string, Buffer>> {
   const files = new Map<string, Buffer>();
+  const withheld = withheldInputs(after.runs, root);
   files.set("deploy-manifest.json", Buffer.from(encodeManifest(after)));
   files.set("audit.mjs", await auditProgram());
   // A page loads it by this name: not every host knows that .mjs is JavaScript.
   files.set("audit.js", bytesOf(files, "audit.mjs"));
-  for (const [name, text] of ownSchemas()) files.set(name, Buffer.from(text));
+  for (const [name, text] of ownSchemas(after)) files.set(name, Buffer.from(text));
   for (const [id, shown] of [...executions, ...unavailable]) {
     for (const [name, bytes] of filesOf(shown)) files.set(`artifacts/${id}/${name}`, bytes);
-    for (const [name, bytes] of shown.materials) files.set(`sources/${name}`, bytes);
+    for (const [name, bytes] of shown.materials) {
+      if (!withheld.has(name)) files.set(`sources/${name}`, bytes);
+    }
   }
   return files;
 }

@@ -1,5 +1,6 @@
 import type { ExecutionReport } from "@receipts/formats/engine/execution.ts";
 import { type Manifest, type Run, titleOf } from "@receipts/formats/engine/manifest.ts";
+import { isWithheld } from "../privacy/withheld-inputs.ts";
 
 type Entity = {
   readonly "@id": string;
@@ -79,6 +80,7 @@ export function roCrateText(
     })),
     ...actions,
     ...files,
+    ...withheldEntities(runs),
   ];
   const context = [
     "https://w3id.org/ro/crate/1.1/context",
@@ -104,7 +106,7 @@ function actionOf(run: Run, ran: ExecutionReport["runs"][number]): Entity {
     name: titleOf(run),
     description: `In ${run.directory}: ${run.command.join(" ")}`,
     instrument: { "@id": programId(run.command[0]) },
-    object: run.materials.map(({ name }) => ({ "@id": fileId(`sources/${name}`) })),
+    object: run.materials.map((input) => ({ "@id": inputId(input) })),
     result: outputs(run).map(({ name }) => ({ "@id": fileId(name) })),
     startTime: ran.startedOn,
     endTime: ended.toISOString(),
@@ -138,13 +140,15 @@ function outputs(run: Run): readonly Output[] {
 /** Lists each published file once: a source may be read by several runs. */
 function fileEntities(runs: readonly Run[], published: ReadonlySet<string>): readonly Entity[] {
   const sources = runs.flatMap(({ materials }) =>
-    materials.map(({ name, digest, bytes }) => ({
-      name: `sources/${name}`,
-      title: name,
-      mediaType: name.endsWith(".json") ? "application/json" : "text/plain",
-      digest,
-      bytes,
-    })),
+    materials
+      .filter((input) => !isWithheld(input))
+      .map(({ name, digest, bytes }) => ({
+        name: `sources/${name}`,
+        title: name,
+        mediaType: name.endsWith(".json") ? "application/json" : "text/plain",
+        digest,
+        bytes,
+      })),
   );
   const own = [...ownFiles, ...furtherFiles.filter(([name]) => published.has(name))].map(
     ([name, title, mediaType]) => ({ name, title, mediaType }),
@@ -159,6 +163,22 @@ function fileEntities(runs: readonly Run[], published: ReadonlySet<string>): rea
     ...(bytes === undefined ? {} : { contentSize: String(bytes) }),
     ...(digest === undefined ? {} : { sha256: digest.sha256 }),
   }));
+}
+
+/** Describes withheld inputs as contextual entities: they are not part of the crate. */
+function withheldEntities(runs: readonly Run[]): readonly Entity[] {
+  const inputs = runs.flatMap(({ materials }) => materials.filter(isWithheld));
+  return [...new Map(inputs.map((input) => [input.name, input])).values()].map((input) => ({
+    "@id": inputId(input),
+    "@type": "CreativeWork",
+    name: input.name,
+    description: "This input is withheld.",
+    ...(input.digest === undefined ? {} : { sha256: input.digest.sha256 }),
+  }));
+}
+
+function inputId(input: Run["materials"][number]): string {
+  return isWithheld(input) ? `#withheld:${fileId(input.name)}` : fileId(`sources/${input.name}`);
 }
 
 /** Returns a path as a relative URI. */

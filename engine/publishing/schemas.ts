@@ -2,19 +2,23 @@ import { buildersSchema } from "@receipts/formats/engine/builders.ts";
 import { deployDiffSchema } from "@receipts/formats/engine/deploy-diff.ts";
 import { executionSchema } from "@receipts/formats/engine/execution.ts";
 import { historySchema } from "@receipts/formats/engine/history.ts";
-import { manifestSchema } from "@receipts/formats/engine/manifest.ts";
+import {
+  firstManifestSchema,
+  type Manifest,
+  secondManifestSchema,
+} from "@receipts/formats/engine/manifest.ts";
 import { rerunReportSchema } from "@receipts/formats/engine/rerun-report.ts";
 import { byName, schemaTexts } from "@receipts/formats/json/published-schema.ts";
 
 /** Returns the schemas of the documents that every published folder holds, as text by path. */
-export function ownSchemas(): ReadonlyMap<string, string> {
+export function ownSchemas({ schema }: Manifest): ReadonlyMap<string, string> {
   return schemaTexts(
     byName([
       buildersSchema,
       deployDiffSchema,
       executionSchema,
       historySchema,
-      manifestSchema,
+      schema === "receipts.manifest/1" ? firstManifestSchema : secondManifestSchema,
       rerunReportSchema,
     ]),
   );

@@ -1,7 +1,8 @@
 import path from "node:path";
 import type { Run, Verdict } from "@receipts/formats/engine/manifest.ts";
 import type { Finding } from "@receipts/formats/engine/rerun-report.ts";
-import { artifactsFolder, manifestPath } from "../project.ts";
+import { gitIgnored } from "../privacy/git-ignored.ts";
+import { artifactsFolder, manifestPath, root } from "../project.ts";
 import { acceptedOf, acceptedPath, filesOf, type Outputs, readAccepted } from "./accepted.ts";
 import { differencesBetween, sha256 } from "./differences.ts";
 import type { Execution } from "./execute.ts";
@@ -26,9 +27,9 @@ export function rowOf(run: Run, execution: Execution): Run {
     bytes === undefined ? {} : { digest: { sha256: sha256(bytes) }, bytes: bytes.length };
   return {
     ...run,
-    materials: run.materials.map(({ name }) => ({
-      name,
-      ...measured(execution.materials.get(name)),
+    materials: run.materials.map((material) => ({
+      ...material,
+      ...measured(execution.materials.get(material.name)),
     })),
     products: run.products.map((product) => ({
       ...product,
@@ -219,6 +220,8 @@ function changed(
     const after = actual[index];
     if (before.digest?.sha256 === after?.digest?.sha256) return [];
     const message = part === "material" ? "differs from the accepted version" : "changed";
+    // Findings reach logs and annotations, which may be public.
+    if (part === "material" && isPrivate(before)) return [finding(part, before.name, message)];
     return [
       {
         ...finding(part, before.name, message),
@@ -227,6 +230,10 @@ function changed(
       },
     ];
   });
+}
+
+function isPrivate({ name, publish }: Run["materials"][number]): boolean {
+  return publish === undefined ? gitIgnored([name], root).has(name) : publish === "name";
 }
 
 /** Returns a finding for each output that differs from its accepted file. */

@@ -3,6 +3,7 @@ import path from "node:path";
 import { encodeManifest, type Run } from "@receipts/formats/engine/manifest.ts";
 import { z } from "zod";
 import { changeFiles } from "../ownership/owned-directory.ts";
+import { withheldInputs } from "../privacy/withheld-inputs.ts";
 import { root } from "../project.ts";
 import { filesOf } from "./accepted.ts";
 import { heldToAccepted, type Judged, judge } from "./compare.ts";
@@ -24,7 +25,7 @@ const shardSchema = z.strictObject({
       id: z.string(),
       exitCode: z.int(),
       undeclared: z.array(z.string()),
-      /** Digests of what was read, by name. */
+      /** The digest of each input by name, or its `withheldVersion`. */
       materials: z.record(z.string(), z.string()),
       usage: z.strictObject({
         startedOn: z.string(),
@@ -46,16 +47,22 @@ export async function saveShard(
   { executions, before }: Pick<Rerun, "executions" | "before">,
 ): Promise<void> {
   const runs: ShardRun[] = [];
+  const withheld = withheldInputs(before.runs, root);
   const write = new Map<string, Buffer>();
   for (const [id, execution] of executions) {
     for (const [name, bytes] of filesOf(execution)) write.set(`runs/${id}/${name}`, bytes);
     const { exitCode, undeclared, materials, usage } = execution;
+    const run = before.runs.find((each) => each.id === id);
+    const versions = [...materials].map(([name, bytes]) => [
+      name,
+      withheld.has(name) ? withheldVersion(run, name, bytes) : sha256(bytes),
+    ]);
     const { peakMemoryBytes: peak, ...clocks } = usage;
     runs.push({
       id,
       exitCode,
       undeclared: [...undeclared],
-      materials: Object.fromEntries([...materials].map(([name, bytes]) => [name, sha256(bytes)])),
+      materials: Object.fromEntries(versions),
       usage: { ...clocks, ...(peak === undefined ? {} : { peakMemoryBytes: peak }) },
     });
   }
@@ -95,6 +102,12 @@ export async function joinShards(
 }
 
 type Saved = ReadonlyMap<string, { readonly run: ShardRun; readonly folder: string }>;
+
+/** Identifies a withheld input without its digest. A changed input makes its run `bad`, whatever the change is. */
+function withheldVersion(run: Run | undefined, name: string, bytes: Buffer): string {
+  const pinned = run?.materials.find((input) => input.name === name)?.digest?.sha256;
+  return pinned === sha256(bytes) ? "accepted" : "changed";
+}
 
 function unusable(problem: string): UnusableFile {
   return new UnusableFile(`${problem}. Save the shard again with \`rerun --save\`.`);
@@ -139,7 +152,7 @@ async function executionOf(run: Run, saved: Saved): Promise<Execution> {
   const { exitCode, undeclared, materials: digests, usage } = found.run;
   const materials = await readMaterials(run, root);
   for (const [name, bytes] of materials) {
-    if (digests[name] === sha256(bytes)) continue;
+    if ([sha256(bytes), withheldVersion(run, name, bytes)].includes(digests[name] ?? "")) continue;
     throw unusable(`${run.id} ran with a different version of ${name}`);
   }
   const read = (name: string) =>

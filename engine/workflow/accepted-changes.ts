@@ -1,7 +1,13 @@
 import { readFileSync } from "node:fs";
 import { decodeManifest, type Manifest, type Run } from "@receipts/formats/engine/manifest.ts";
-import { type FileChange, fileChange, type RunChange } from "../accepting/changes.ts";
-import { inRoot, manifestPath } from "../project.ts";
+import {
+  type FileChange,
+  fileChange,
+  type RunChange,
+  withheldChange,
+} from "../accepting/changes.ts";
+import { withheldInputs } from "../privacy/withheld-inputs.ts";
+import { inRoot, manifestPath, root } from "../project.ts";
 import { acceptedPath } from "../runs/accepted.ts";
 import { sha256 } from "../runs/differences.ts";
 import { fileAt } from "./git.ts";
@@ -24,18 +30,27 @@ export function acceptedChanges(commit: string, now: Manifest): readonly RunChan
     (text === undefined ? [] : decodeManifest(text).runs).map((run) => [run.id, run]),
   );
   const after = new Map(now.runs.map((run) => [run.id, run]));
+  const withheld = new Set(
+    [[...before.values()], now.runs].flatMap((runs) => [...withheldInputs(runs, root).keys()]),
+  );
   return [...new Set([...after.keys(), ...before.keys()])].flatMap((id) => {
-    const change = runChange([before.get(id), after.get(id)], commit);
+    const change = runChange([before.get(id), after.get(id)], commit, withheld);
     return change === undefined ? [] : [change];
   });
 }
 
-function runChange(sides: Sides, commit: string): RunChange | undefined {
+function runChange(
+  sides: Sides,
+  commit: string,
+  withheld: ReadonlySet<string>,
+): RunChange | undefined {
   const [before, after] = sides;
   const run = after ?? before;
   if (run === undefined) return undefined;
   const sources = changedFiles(sides, (side) => side?.materials ?? []).map(([name, pinned]) =>
-    compared({ path: name, by: "lines", pinned, commit }),
+    withheld.has(name)
+      ? withheldChange(name)
+      : compared({ path: name, by: "lines", pinned, commit }),
   );
   const outputs = (side: Run | undefined) => [
     ...(side?.products ?? []),

@@ -6,6 +6,7 @@ import { say } from "@receipts/command-line/terminal.ts";
 import { CannotRun } from "@receipts/command-line/world.ts";
 import { projectManifest } from "../commands/project-manifest.ts";
 import { rerunProject } from "../commands/rerun-project.ts";
+import { withoutErrorOutput } from "../privacy/error-output.ts";
 import { earlierReport } from "../runs/rerun-all.ts";
 import { acceptedChanges } from "./accepted-changes.ts";
 import { baseCommitOf } from "./base-commit.ts";
@@ -50,7 +51,7 @@ export async function pullRequest({
 
 async function resultsOf(event: PullRequest): Promise<Results> {
   const manifest = await projectManifest();
-  const runs = await earlierReport();
+  const runs = withoutErrorOutput(await earlierReport(), manifest);
   try {
     const changes = acceptedChanges(baseCommitOf(event), manifest);
     return { commit: event.headCommit, runs, changes };

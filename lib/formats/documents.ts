@@ -3,7 +3,7 @@ import { buildersSchema } from "./engine/builders.ts";
 import { deployDiffSchema } from "./engine/deploy-diff.ts";
 import { executionSchema } from "./engine/execution.ts";
 import { historySchema } from "./engine/history.ts";
-import { manifestSchema } from "./engine/manifest.ts";
+import { firstManifestSchema, secondManifestSchema } from "./engine/manifest.ts";
 import { rerunReportSchema } from "./engine/rerun-report.ts";
 import { byName } from "./json/published-schema.ts";
 import { applicationsSchema } from "./ledger/application.ts";
@@ -54,7 +54,8 @@ export const documentSchemas: ReadonlyMap<string, z.core.$ZodType> = byName([
   historySchema,
   interleavingSchema,
   logSchema,
-  manifestSchema,
+  firstManifestSchema,
+  secondManifestSchema,
   paidSchema,
   parkedSchema,
   raceSchema,

@@ -5,9 +5,9 @@ import { addClaim, type Claims } from "./claims.ts";
 import { type PublishedCopy, readOrReport } from "./copy.ts";
 import { claimByCrate, claimByDeploys } from "./deploy-documents.ts";
 import { claimByExecution } from "./execution.ts";
-import { claimByManifest, readRuns } from "./manifest.ts";
+import { claimByManifest, readRuns, schemaOf } from "./manifest.ts";
 import { executionName, manifestName } from "./names.ts";
-import { gapsOf } from "./not-checked.ts";
+import { gapsOf, withheldGaps } from "./not-checked.ts";
 import { type AuditReport, addProblem, statusOf, type Trusted } from "./report.ts";
 import type { TrustedDigests } from "./trusted-digests.ts";
 
@@ -44,7 +44,7 @@ export async function audit(copy: PublishedCopy, options: AuditOptions = {}): Pr
   report.runs = runs.length;
 
   const claims: Claims = new Map();
-  claimByManifest(runs, claims);
+  claimByManifest(runs, schemaOf(manifest), claims);
   report.heldByManifest = [...claims.values()].filter((each) =>
     each.some(({ sha256 }) => sha256 !== undefined),
   ).length;
@@ -61,7 +61,7 @@ export async function audit(copy: PublishedCopy, options: AuditOptions = {}): Pr
   });
   await findExtraFiles(copy, claims, report, pagesListed);
 
-  report.notChecked.push(...gapsOf(copy, report, pagesListed));
+  report.notChecked.push(...withheldGaps(runs), ...gapsOf(copy, report, pagesListed));
   const skipped = claims.size - names.length;
   if (skipped > 0)
     report.notChecked.push({ gap: "skipped", sentence: `${skipped} files that you skipped.` });

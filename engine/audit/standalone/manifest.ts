@@ -1,6 +1,11 @@
 import { type JsonObject, listOf, parseObject } from "./bytes.ts";
 import { addClaim, type Claims } from "./claims.ts";
-import { executionSchema, manifestName, manifestSchema } from "./names.ts";
+import {
+  executionSchema,
+  firstManifestSchema,
+  manifestName,
+  secondManifestSchema,
+} from "./names.ts";
 import { type AuditReport, addProblem } from "./report.ts";
 
 type ListedFile = { name: string; sha256: string; bytes?: number; schema?: string };
@@ -11,7 +16,10 @@ export type ManifestRun = {
   directory: string;
   command: string[];
   exitCode: number;
+  /** The published inputs. */
   materials: ListedFile[];
+  /** The names of the inputs that the publisher withheld. */
+  withheld: string[];
   products: ListedFile[];
   byproducts: ListedFile[];
   requires: string[];
@@ -21,21 +29,29 @@ export type ManifestRun = {
 
 /** Returns the well-formed runs of a manifest. */
 export function manifestRows(bytes: Uint8Array): ManifestRun[] {
-  return listOf(parseObject(bytes)?.["runs"]).flatMap((run) => parseRun(run) ?? []);
+  const schema = schemaOf(bytes);
+  return listOf(parseObject(bytes)?.["runs"]).flatMap((run) => parseRun(run, schema) ?? []);
+}
+
+/** Returns the version that a manifest is checked against: the first, unless it names the second. */
+export function schemaOf(bytes: Uint8Array): string {
+  const isSecond = parseObject(bytes)?.["schema"] === secondManifestSchema;
+  return isSecond ? secondManifestSchema : firstManifestSchema;
 }
 
 /** Returns the well-formed runs of a manifest, and reports the malformed ones. */
 export function readRuns(bytes: Uint8Array, report: AuditReport): ManifestRun[] {
   const manifest = parseObject(bytes);
-  if (manifest?.["schema"] !== manifestSchema) {
+  const schema = schemaOf(bytes);
+  if (manifest?.["schema"] !== schema) {
     const found =
       manifest === undefined ? "is not a JSON object" : `has schema ${manifest["schema"]}`;
-    const sentence = `${manifestName} ${found}; expected ${manifestSchema}. No run was checked.`;
+    const sentence = `${manifestName} ${found}; expected ${firstManifestSchema} or ${secondManifestSchema}. No run was checked.`;
     addProblem(report, "could not check", manifestName, sentence);
     return [];
   }
   return listOf(manifest["runs"]).flatMap((entry, index) => {
-    const run = parseRun(entry);
+    const run = parseRun(entry, schema);
     if (run !== undefined) return [run];
     const sentence = `${manifestName} has a malformed run at /runs/${index}.`;
     addProblem(report, "could not check", manifestName, sentence);
@@ -43,11 +59,15 @@ export function readRuns(bytes: Uint8Array, report: AuditReport): ManifestRun[] 
   });
 }
 
-function parseRun(run: JsonObject): ManifestRun | undefined {
+function parseRun(run: JsonObject, schema: string): ManifestRun | undefined {
   const { id, exitCode, directory } = run;
   const { worker } = Object(run["browser"]);
-  const [materials, products, byproducts] = ["materials", "products", "byproducts"].map((part) =>
-    parseFileList(run[part]),
+  const inputs = run["materials"];
+  if (!Array.isArray(inputs)) return undefined;
+  const withheld = schema === secondManifestSchema ? inputs.filter(isWithheld) : [];
+  const published = inputs.filter((input) => !withheld.includes(input));
+  const [materials, products, byproducts] = [published, run["products"], run["byproducts"]].map(
+    parseFileList,
   );
   if (typeof id !== "string" || typeof exitCode !== "number") return undefined;
   if (materials === undefined || products === undefined || byproducts === undefined) {
@@ -59,11 +79,17 @@ function parseRun(run: JsonObject): ManifestRun | undefined {
     command: stringsOf(run["command"]),
     exitCode,
     materials,
+    withheld: withheld.map(({ name }) => name),
     products,
     byproducts,
     requires: stringsOf(run["requires"]),
     ...(typeof worker === "string" ? { worker } : {}),
   };
+}
+
+function isWithheld(input: unknown): input is { name: string } {
+  const { name, publish } = Object(input);
+  return typeof name === "string" && (publish === "name" || publish === "digest");
 }
 
 function stringsOf(list: unknown): string[] {
@@ -89,7 +115,11 @@ export function parseFileList(list: unknown): ListedFile[] | undefined {
 }
 
 /** Collects the manifest's claims: the inputs and outputs of each run, their schemas, and the audit program. */
-export function claimByManifest(runs: readonly ManifestRun[], claims: Claims): void {
+export function claimByManifest(
+  runs: readonly ManifestRun[],
+  manifestSchema: string,
+  claims: Claims,
+): void {
   const from = manifestName;
   const needSchema = (schema: string, where: string) =>
     addClaim(claims, `schemas/${schema.replace("/", "-")}.json`, { from, where, schema });

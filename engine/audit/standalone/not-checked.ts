@@ -1,4 +1,5 @@
 import type { PublishedCopy } from "./copy.ts";
+import type { ManifestRun } from "./manifest.ts";
 import { executionName, manifestName } from "./names.ts";
 import type { AuditReport, NotChecked } from "./report.ts";
 
@@ -51,4 +52,14 @@ export function gapsOf(
     });
   }
   return report.trusted === "nothing" ? all : all.filter(({ gap }) => gap !== "origin");
+}
+
+/** Lists the runs whose inputs the publisher withheld. */
+export function withheldGaps(runs: readonly ManifestRun[]): NotChecked[] {
+  return runs
+    .filter(({ withheld }) => withheld.length > 0)
+    .map(({ id, withheld }) => ({
+      gap: "withheld",
+      sentence: `Withheld inputs of ${id}: ${withheld.join(", ")}. The run cannot be repeated from this copy, and the published manifest can differ from the one in a checkout.`,
+    }));
 }

@@ -23,6 +23,7 @@ export type Gap =
   | "pages not held"
   | "kept by the host"
   | "not run"
+  | "withheld"
   | "skipped";
 
 export type NotChecked = { gap: Gap; sentence: string };

@@ -1,6 +1,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { settings } from "virtual:receipts/settings";
+import { type WithheldInputs, withheldInputs } from "receipts/privacy/withheld-inputs.ts";
 import type { ReadBytes } from "../reading/results.ts";
 import { namedRun, runsReader, type ShownRun } from "../reading/runs.ts";
 
@@ -23,4 +24,15 @@ export const shownRuns = runsReader((name) => {
 /** Returns the run called `id`. Stops the build where there is none. */
 export function runNamed(id: string, where?: string): ShownRun {
   return namedRun(shownRuns(), id, where);
+}
+
+const withheldOfRuns = new WeakMap<readonly ShownRun[], WithheldInputs>();
+
+/** Returns the project's withheld inputs. Git is asked once for each version of the manifest. */
+export function withheldHere(): WithheldInputs {
+  const shown = shownRuns();
+  const runs = shown.map(({ run }) => run);
+  const withheld = withheldOfRuns.get(shown) ?? withheldInputs(runs, settings.root);
+  withheldOfRuns.set(shown, withheld);
+  return withheld;
 }

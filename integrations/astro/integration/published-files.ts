@@ -1,6 +1,7 @@
 import { createReadStream, existsSync, readFileSync } from "node:fs";
 import path from "node:path";
-import { decodeManifest, type Run } from "@receipts/formats/engine/manifest.ts";
+import { decodeManifest, encodeManifest, type Run } from "@receipts/formats/engine/manifest.ts";
+import { publicManifest, withheldInputs } from "receipts/privacy/withheld-inputs.ts";
 import type { Plugin } from "vite";
 import type { Settings } from "./settings.ts";
 
@@ -17,6 +18,11 @@ export function publishedFiles({ root, artifacts, base, path: folder }: Settings
           : undefined;
         if (file === undefined || !existsSync(path.join(root, file.path))) return next();
         response.setHeader("content-type", file.type);
+        if (file.path === "deploy-manifest.json") {
+          const manifest = decodeManifest(readFileSync(path.join(root, file.path), "utf8"));
+          response.end(encodeManifest(publicManifest(manifest, root)));
+          return;
+        }
         createReadStream(path.join(root, file.path)).pipe(response);
       });
     },
@@ -32,7 +38,9 @@ function declaredFile(root: string, artifacts: string, name: string): Declared |
   if (name === "deploy-manifest.json") return { path: name, type: "application/json" };
   if (!/^(artifacts|sources)\//.test(name) || !existsSync(manifest)) return undefined;
   const { runs } = decodeManifest(readFileSync(manifest, "utf8"));
-  return new Map(runs.flatMap((run) => filesOf(run, artifacts))).get(name);
+  const file = new Map(runs.flatMap((run) => filesOf(run, artifacts))).get(name);
+  const isSource = file !== undefined && name.startsWith("sources/");
+  return isSource && withheldInputs(runs, root).has(file.path) ? undefined : file;
 }
 
 /** Returns what a run reads and writes, by the name that a built site has for it. */

@@ -24,6 +24,7 @@ export const english = {
   outputs: "Outputs",
   inputs: "Inputs",
   inputsHelp: "The command ran in a directory that contained only these files.",
+  withheld: "withheld: not published",
   printed: "Console output",
   findings: "Findings",
   accepted: "accepted",
@@ -40,6 +41,7 @@ export const english = {
   auditSums: "You can also use any SHA-256 tool in a copy of this directory:",
   auditRerun:
     "Matching digests do not prove that a program is correct. Its inputs are published too: download them, run the command and compare the output.",
+  auditWithheld: "These inputs are withheld, so you cannot repeat the runs that read them: {names}",
   manifest: "the list of all runs",
   sums: "the digests of all files",
 } as const;

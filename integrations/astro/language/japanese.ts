@@ -27,6 +27,7 @@ export const japanese: Words = {
   outputs: "書き出したもの",
   inputs: "読み込んだもの",
   inputsHelp: "次のファイルだけを置いた空のフォルダーで実行しました。",
+  withheld: "非公開",
   printed: "画面に出したもの",
   findings: "見つかったこと",
   accepted: "承認済み",
@@ -43,6 +44,7 @@ export const japanese: Words = {
   auditSums: "このフォルダーの複製があれば、SHA-256 を計算するほかの道具でも同じことができます。",
   auditRerun:
     "バイト列が同じでも、プログラムが正しいとは限りません。入力も公開しています。手元に置いてコマンドを実行し、結果を比べてください。",
+  auditWithheld: "次の入力は非公開のため、それを読む実行は再現できません: {names}",
   manifest: "すべての実行の一覧",
   sums: "全ファイルのダイジェスト",
 };

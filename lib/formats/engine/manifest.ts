@@ -21,10 +21,18 @@ export const digest = z.strictObject({
  * A file that a run reads. A row that nobody has accepted yet may leave digest and size out; its
  * verdict is then `unknown`.
  */
-export const materialSchema = z.strictObject({
+const firstMaterialSchema = z.strictObject({
   name: path,
   digest: digest.optional(),
   bytes: z.int().nonnegative().optional(),
+});
+
+export const materialSchema = firstMaterialSchema.extend({
+  /**
+   * How much of the file is published: its `content`, its name and `digest`, or only its `name`. The default is
+   * `name` for a file that git ignores, and `content` for any other.
+   */
+  publish: z.enum(["content", "digest", "name"]).optional(),
 });
 
 /** A file that a run writes; `name` is relative to the run's directory. */
@@ -72,9 +80,20 @@ export const runSchema = z.strictObject({
   browser: z.strictObject({ worker: z.string().min(1) }).optional(),
 });
 
-export const manifestSchema = z.strictObject({
+export const firstManifestSchema = z.strictObject({
   schema: z.literal("receipts.manifest/1"),
+  runs: z.array(runSchema.extend({ materials: z.array(firstMaterialSchema) })),
+});
+
+/** Version 2 adds `publish` to inputs. */
+export const secondManifestSchema = z.strictObject({
+  schema: z.literal("receipts.manifest/2"),
   runs: z.array(runSchema),
+});
+
+/** A manifest of either version. */
+export const manifestSchema = secondManifestSchema.extend({
+  schema: z.enum(["receipts.manifest/1", "receipts.manifest/2"]),
 });
 
 export type Run = z.infer<typeof runSchema>;
@@ -96,16 +115,29 @@ export function titleOf({ title }: Pick<Run, "title">, language = "en"): string 
   return title[language] ?? Object.values(title)[0] ?? "";
 }
 
+/** Returns the oldest version that can express the runs, so that older releases can read as much as possible. */
+export function manifestVersion({ runs }: Pick<Manifest, "runs">): Manifest["schema"] {
+  const usesNewField = runs.some(({ materials }) =>
+    materials.some(({ publish }) => publish !== undefined),
+  );
+  return usesNewField ? "receipts.manifest/2" : "receipts.manifest/1";
+}
+
 export function encodeManifest(manifest: Manifest): string {
-  return encodeWith(manifestSchema, manifest);
+  return encodeWith(manifestSchema, { ...manifest, schema: manifestVersion(manifest) });
 }
 
 /**
  * Reads a manifest's text. Throws a `SchemaMismatch` that names the field, a SyntaxError that names the line, or
- * an error on a repeated id.
+ * an error on a repeated id or a field of a later version.
  */
 export function decodeManifest(text: string): Manifest {
   const manifest = parseWith(manifestSchema, parsePlainJson(text));
+  if (manifest.schema === "receipts.manifest/1" && manifestVersion(manifest) !== manifest.schema) {
+    throw new Error(
+      `/schema: ${manifest.schema} has no "publish" field. Change the schema to receipts.manifest/2.`,
+    );
+  }
   const ids = new Set<string>();
   for (const { id } of manifest.runs) {
     if (ids.has(id)) throw new Error(`duplicate run ID ${id}`);

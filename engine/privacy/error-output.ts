@@ -1,0 +1,24 @@
+import type { Manifest } from "@receipts/formats/engine/manifest.ts";
+import type { RerunReport } from "@receipts/formats/engine/rerun-report.ts";
+import { root } from "../project.ts";
+import { withheldInputs } from "./withheld-inputs.ts";
+
+/**
+ * Removes the standard error of failed runs that read a withheld input, because a parse error or a stack trace
+ * often quotes the input. It follows the first line of a finding's message.
+ */
+export function withoutErrorOutput(
+  report: RerunReport["runs"],
+  { runs }: Manifest,
+): RerunReport["runs"] {
+  const withheld = withheldInputs(runs, root);
+  const readers = runs.filter(({ materials }) => materials.some(({ name }) => withheld.has(name)));
+  return report.map((row) => {
+    if (!readers.some(({ id }) => id === row.id)) return row;
+    const findings = row.findings.map((finding) => ({
+      ...finding,
+      message: finding.message.replace(/:?\n[\s\S]*/, " (output omitted: an input is withheld)"),
+    }));
+    return { ...row, findings };
+  });
+}

@@ -1,0 +1,50 @@
+import { type Manifest, manifestVersion, type Run } from "@receipts/formats/engine/manifest.ts";
+import { gitIgnored } from "./git-ignored.ts";
+
+type Input = Run["materials"][number];
+
+/** The withheld inputs by name, each with the part of it that is public. */
+export type WithheldInputs = ReadonlyMap<string, "name" | "digest">;
+
+const strictestFirst = ["name", "digest", "content"] as const;
+
+/** Returns whether an input of a public manifest is withheld. */
+export function isWithheld({ publish }: Input): boolean {
+  return publish === "name" || publish === "digest";
+}
+
+/**
+ * Returns the inputs whose content must not be published. A file's strictest `publish` setting applies to every
+ * run that reads it. A file without a setting is withheld if git ignores it.
+ */
+export function withheldInputs(runs: readonly Run[], root: string): WithheldInputs {
+  const inputs = runs.flatMap(({ materials }) => materials);
+  const settings = new Map<string, NonNullable<Input["publish"]>>();
+  for (const setting of strictestFirst) {
+    for (const { name, publish } of inputs) {
+      if (publish === setting && !settings.has(name)) settings.set(name, setting);
+    }
+  }
+  const unset = inputs.map(({ name }) => name).filter((name) => !settings.has(name));
+  for (const name of gitIgnored(unset, root)) settings.set(name, "name");
+  return new Map(
+    [...settings].flatMap(([name, setting]) => (setting === "content" ? [] : [[name, setting]])),
+  );
+}
+
+/**
+ * Returns the manifest as it is published: each withheld input is marked, and loses its digest and size unless
+ * its setting is `digest`. A short secret can be found by hashing guesses until the digest matches.
+ */
+export function publicManifest({ runs: pinned }: Manifest, root: string): Manifest {
+  const withheld = withheldInputs(pinned, root);
+  const runs = pinned.map((run) => ({
+    ...run,
+    materials: run.materials.map((input): Input => {
+      const publish = withheld.get(input.name);
+      if (publish === undefined) return input;
+      return publish === "name" ? { name: input.name, publish } : { ...input, publish };
+    }),
+  }));
+  return { schema: manifestVersion({ runs }), runs };
+}
