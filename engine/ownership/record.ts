@@ -30,7 +30,7 @@ export function readRecord(file: string): Map<string, Entry> | undefined {
   if (!stat.isFile()) return undefined;
   const text = readFileSync(file, "utf8");
   // The header itself is incomplete if the first write was interrupted.
-  if (!header.startsWith(text.split(/\r?\n/, 1)[0] ?? "")) return undefined;
+  if (!text.startsWith(header) && !header.startsWith(text)) return undefined;
   for (const each of text.split("\n")) {
     const line = lineSchema.safeParse(parsedJson(each)).data;
     if (line !== undefined) apply(entries, line);
@@ -48,9 +48,9 @@ export function apply(entries: Map<string, Entry>, [state, digest, name]: Line):
 export function appendToRecord(file: string, lines: readonly Line[]): void {
   if (lines.length === 0) return;
   mkdirSync(path.dirname(file), { recursive: true });
-  const isNew = (lstatSync(file, { throwIfNoEntry: false })?.size ?? 0) === 0;
+  const size = lstatSync(file, { throwIfNoEntry: false })?.size ?? 0;
   // The leading line break ends a line that a killed process left incomplete.
-  appendFileSync(file, `${isNew ? header : "\n"}${linesText(lines)}`);
+  appendFileSync(file, `${header.slice(size) || "\n"}${linesText(lines)}`);
 }
 
 /** Returns the shortest record with these entries. */

@@ -13,6 +13,7 @@ export async function enginePackage(): Promise<NpmPackage> {
       "quick-start",
       "markdown",
       "pull-requests",
+      "files",
       "publishing",
       "audit",
       "sandbox",

@@ -35,7 +35,7 @@ export declare const NotGood: typeof ResultMismatchError;
 export type NotGood = ResultMismatchError;
 
 /**
- * Executes the runs whose inputs, program or tools have changed, and writes `artifacts/`. Executes every run in CI
+ * Executes the runs whose inputs, program or tools have changed, and stores their outputs. Executes every run in CI
  * and in a deploy. Throws `ResultMismatchError` when a result differs from the accepted one.
  */
 export declare function refresh(options: {

@@ -1,0 +1,191 @@
+import { spawnSync } from "node:child_process";
+import { cpSync, existsSync, mkdtempSync, realpathSync, renameSync, rmSync } from "node:fs";
+import os from "node:os";
+import path from "node:path";
+import fc from "fast-check";
+import { expect, onTestFinished, test } from "vitest";
+import { filesIn, plant } from "./files.testing.ts";
+
+// The real command in projects that also contain the user's files.
+
+const program = path.join(import.meta.dirname, "../receipts.mjs");
+const fixtures = path.join(import.meta.dirname, "../../tests/release/fixtures");
+
+/** Returns a module that kills its process at a change below the working directory, in mid-write if it is a write. */
+const killer = (steps: number) => `
+  import fs from "node:fs";
+  import { syncBuiltinESMExports } from "node:module";
+  let left = ${steps};
+  for (const name of ["writeFileSync", "appendFileSync", "renameSync", "unlinkSync"]) {
+    const real = fs[name];
+    fs[name] = (target, ...rest) => {
+      const isCounted = typeof target === "number" || String(target).startsWith(process.cwd());
+      if (!isCounted || left-- > 0) return real(target, ...rest);
+      if (name.endsWith("FileSync")) real(target, rest[0].slice(0, rest[0].length >> 1));
+      process.kill(process.pid, "SIGKILL");
+    };
+  }
+  syncBuiltinESMExports();`;
+
+function receipts(cwd: string, args: readonly string[], killAfter?: number) {
+  const { CI: _ci, GITHUB_ACTIONS: _actions, ...env } = process.env;
+  const preload =
+    killAfter === undefined
+      ? []
+      : ["--import", `data:text/javascript,${encodeURIComponent(killer(killAfter))}`];
+  const ran = spawnSync(process.execPath, [...preload, program, ...args], { cwd, env });
+  return { status: ran.status, said: `${ran.stdout}${ran.stderr}` };
+}
+
+function succeeds(cwd: string, ...args: readonly string[]): string {
+  const { status, said } = receipts(cwd, args);
+  expect(status, said).toBe(0);
+  return said;
+}
+
+function emptyDirectory(): string {
+  const folder = realpathSync(mkdtempSync(path.join(os.tmpdir(), "receipts-user-")));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  return folder;
+}
+
+/** Returns the project of release ebc0129, with the artifacts and the copy in `site/` that it wrote. */
+function releasedProject(): string {
+  const folder = emptyDirectory();
+  cpSync(path.join(fixtures, "receipts-project"), folder, { recursive: true });
+  renameSync(path.join(folder, "gitignore"), path.join(folder, ".gitignore"));
+  cpSync(path.join(fixtures, "published"), path.join(folder, "site"), { recursive: true });
+  cpSync(path.join(folder, "site/artifacts"), path.join(folder, "artifacts"), { recursive: true });
+  return folder;
+}
+
+test("a new project keeps working files in .receipts/, and nested IDs keep their own files", () => {
+  const folder = emptyDirectory();
+  const mine = {
+    "accepted/a/b/notes.md": "1",
+    "artifacts/model.bin": "2",
+    "build/accepted.md": "3",
+  };
+  plant(folder, mine);
+  succeeds(folder, "init");
+  // A clone has no git-ignored directory.
+  rmSync(path.join(folder, ".receipts"), { recursive: true });
+  succeeds(folder, "add", "a/b/c", "--", "echo", "inner");
+  succeeds(folder, "add", "a/b", "--", "echo", "outer");
+  succeeds(folder, "accept");
+  succeeds(folder, "remove", "a/b");
+  const { "deploy-manifest.json": manifest = "", ...files } = filesIn(folder);
+  expect(JSON.parse(manifest).runs).toMatchObject([{ id: "a/b/c" }]);
+  expect(files).toMatchObject(mine);
+  expect(Object.keys(files).filter((name) => name.includes("/a/"))).toEqual([
+    ".receipts/artifacts/a/b/c/stderr.txt",
+    ".receipts/artifacts/a/b/c/stdout.txt",
+    "accepted/a/b/c/stdout.txt",
+    "accepted/a/b/notes.md",
+  ]);
+  const clash = receipts(folder, ["add", "a/b", "--", "sh", "-c", "echo 1 > c"]);
+  expect([clash.status, clash.said]).toEqual([2, expect.stringContaining("overlap at a/b/c")]);
+  expect(filesIn(folder)["deploy-manifest.json"]).toBe(manifest);
+});
+
+test("a released project keeps its paths, and its earlier output is adopted", () => {
+  const folder = releasedProject();
+  plant(folder, {
+    "cities.csv": "city,people\nNorth,5\n",
+    "build/accepted.md": "No result changes.\n",
+  });
+  succeeds(folder, "accept");
+  expect(filesIn(folder)).toMatchObject({
+    "artifacts/cities/total/stdout.txt": "counted 5\n",
+    "accepted/cities/total/stdout.txt": "counted 5\n",
+    "build/accepted.md": expect.stringContaining("2 changed"),
+  });
+  expect(existsSync(path.join(folder, ".receipts"))).toBe(false);
+});
+
+test("remove keeps an accepted file that was edited, and removes nothing if an ID is unknown", () => {
+  const folder = releasedProject();
+  plant(folder, { "accepted/cities/total/total.json": "mine" });
+  const before = filesIn(folder);
+  expect(receipts(folder, ["remove", "cities/total", "cities/none"]).status).toBe(2);
+  expect(filesIn(folder)).toEqual(before);
+  expect(succeeds(folder, "remove", "cities/total")).toContain(
+    "kept     accepted/cities/total/total.json",
+  );
+  const left = Object.keys(filesIn(folder)).filter((name) => /^a\w+\/cities\/total/.test(name));
+  expect(left).toEqual(["accepted/cities/total/total.json"]);
+});
+
+const place = (...choices: readonly (readonly string[])[]) =>
+  fc.tuple(...choices.map((each) => fc.constantFrom(...each))).map((parts) => parts.join(""));
+const outputDirectories = ["artifacts/", ".receipts/artifacts/", "accepted/", "site/artifacts/"];
+const runDirectories = ["cities/total/", "cities/total/more/", "cities/new/"];
+
+/** Paths beside receipts' files. */
+const beside = fc.oneof(
+  place(outputDirectories, ["", ...runDirectories], ["model.bin", "notes.md", ".keep"]),
+  place(
+    ["", "build/", "site/", "site/sources/", "site/archives/", "site/schemas/"],
+    ["v1.zip", "a.json"],
+  ),
+);
+/** Paths at which receipts writes. */
+const inTheWay = fc.oneof(
+  place(outputDirectories, runDirectories, ["stdout.txt", "stderr.txt"]),
+  place(["build/", ".receipts/"], ["accepted.md", "accepted.html"]),
+  place(["out/"], ["SHA256SUMS", "history.json", "execution.json", "sources/cities.csv"]),
+);
+const content = fc
+  .uint8Array({ minLength: 8 })
+  .map((bytes) => Buffer.from(bytes).toString("latin1"));
+const step = fc.record({
+  files: fc.array(fc.tuple(fc.oneof({ arbitrary: beside, weight: 7 }, inTheWay), content), {
+    minLength: 4,
+    maxLength: 6,
+  }),
+  command: fc.constantFrom(
+    "accept",
+    "rerun --all",
+    "publish site",
+    "publish out",
+    "add cities/new -- cat cities.csv",
+    "add cities/total/more -- cat cities.csv",
+    "remove cities/total",
+  ),
+  /** Before `accept`, the input gets this number. */
+  people: fc.integer({ min: 1, max: 9999 }),
+  killAfter: fc.option(fc.nat(24), { nil: undefined, freq: 2 }),
+});
+
+test("random commands, some killed midway, leave every user file byte-identical", () => {
+  const withoutFigures = (text = "") =>
+    text.replace(/(<!-- receipts .*?-->).*?(?=<!-- \/)/gs, "$1");
+  const steps = fc.array(step, { minLength: 6, maxLength: 6 });
+  const statuses = new Set<number | null>();
+  const property = fc.property(fc.boolean(), steps, (isNewLayout, sequence) => {
+    const folder = releasedProject();
+    if (isNewLayout) plant(folder, { ".gitignore": ".receipts/\n" });
+    const { "README.md": readme, ...initial } = filesIn(folder);
+    const mine = Object.fromEntries(
+      Object.entries(initial).filter(([name]) => /^(\.gitignore|\w+\.(csv|sh))$/.test(name)),
+    );
+    for (const { files, command, people, killAfter } of sequence) {
+      const added = Object.fromEntries(
+        files.filter(([name]) => !existsSync(path.join(folder, name))),
+      );
+      if (command === "accept") added["cities.csv"] = `city,people\nNorth,${people}\n`;
+      plant(folder, added);
+      Object.assign(mine, added);
+      const { status, said } = receipts(folder, command.split(" "), killAfter);
+      statuses.add(status);
+      expect(status, said).not.toBe(3);
+      const now = filesIn(folder);
+      expect(now, `after ${command}`).toMatchObject(mine);
+      expect(withoutFigures(now["README.md"])).toBe(withoutFigures(readme));
+      expect(JSON.parse(now["deploy-manifest.json"] ?? "")).toHaveProperty("runs");
+    }
+  });
+  fc.assert(property, { numRuns: 2, endOnFailure: true });
+  // Some commands finished and some were killed.
+  expect([...statuses]).toEqual(expect.arrayContaining([0, null]));
+});
