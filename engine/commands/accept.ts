@@ -5,7 +5,7 @@ import { changesOf } from "../accepting/changes.ts";
 import { changesMarkdown } from "../accepting/markdown.ts";
 import { changesPage } from "../accepting/page.ts";
 import { checkMarkedFiles } from "../markdown/marked-files.ts";
-import { saveEdited } from "../ownership/edit-file.ts";
+import { guardAgainstEdits, saveEdited } from "../ownership/edit-file.ts";
 import { writeAcceptReports } from "../ownership/reports.ts";
 import { acceptedFolder, manifestPath, reportsFolder } from "../project.ts";
 import { writeAccepted } from "../runs/accepted.ts";
@@ -36,6 +36,7 @@ export async function accept(
   ids: readonly string[],
   { provided, previewOnly }: Options,
 ): Promise<number> {
+  const checkUnedited = guardAgainstEdits(manifestPath);
   const done = await rerunAll({
     provided,
     only: (id) => ids.length === 0 || ids.includes(id),
@@ -63,6 +64,7 @@ export async function accept(
     const execution = executions.get(row.id);
     return execution === undefined ? [] : [[row, execution] as const];
   });
+  checkUnedited();
   writeAccepted(results, before.runs);
   saveEdited(manifestPath, encodeManifest(after));
   for (const [row] of results) {

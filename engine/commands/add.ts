@@ -4,7 +4,7 @@ import { say } from "@receipts/command-line/terminal.ts";
 import { CannotRun } from "@receipts/command-line/world.ts";
 import { encodeManifest, type Run } from "@receipts/formats/engine/manifest.ts";
 import { CannotPropose, type Proposal, proposeRun } from "../adding/propose-run.ts";
-import { saveEdited } from "../ownership/edit-file.ts";
+import { guardAgainstEdits, saveEdited } from "../ownership/edit-file.ts";
 import { checkArtifacts } from "../ownership/run-files.ts";
 import { type InputChoices, withInputChoices } from "../privacy/input-lists.ts";
 import { withheldInputs } from "../privacy/withheld-inputs.ts";
@@ -31,6 +31,7 @@ export async function add(
   { title, exit, reads, needs, publish, withhold }: AddOptions,
 ): Promise<number> {
   const manifest = await projectManifest();
+  const checkUnedited = guardAgainstEdits(manifestPath);
   const [program, ...args] = command;
   if (program === undefined)
     throw new CannotRun("add: the command is missing. Usage: receipts add ID -- COMMAND …");
@@ -66,6 +67,7 @@ export async function add(
   };
   const run = withInputChoices((await proposed(asked)).run, choices, manifest.runs);
   const runs = [...manifest.runs, run];
+  checkUnedited();
   checkArtifacts([run], runs);
   saveEdited(manifestPath, encodeManifest({ ...manifest, runs }));
   tellOf(run);

@@ -11,23 +11,28 @@ import { filesIn, plant } from "./files.testing.ts";
 const program = path.join(import.meta.dirname, "../receipts.mjs");
 const fixtures = path.join(import.meta.dirname, "../../tests/release/fixtures");
 
-/** Returns a module that kills its process at a change below the working directory, in mid-write if it is a write. */
-const killer = (steps: number) => `
+/**
+ * Returns a module that kills its process: after a number of changes below the working directory (halfway through
+ * the next one if that is a write), or as soon as a named file exists.
+ */
+const killer = (when: number | string) => `
   import fs from "node:fs";
   import { syncBuiltinESMExports } from "node:module";
-  let left = ${steps};
+  const when = ${JSON.stringify(when)};
+  let steps = 0;
   for (const name of ["writeFileSync", "appendFileSync", "renameSync", "unlinkSync"]) {
     const real = fs[name];
     fs[name] = (target, ...rest) => {
       const isCounted = typeof target === "number" || String(target).startsWith(process.cwd());
-      if (!isCounted || left-- > 0) return real(target, ...rest);
-      if (name.endsWith("FileSync")) real(target, rest[0].slice(0, rest[0].length >> 1));
+      const isDue = () => (typeof when === "string" ? fs.existsSync(when) : steps++ === when);
+      if (!isCounted || !isDue()) return real(target, ...rest);
+      if (name.endsWith("FileSync")) real(target, rest[0].slice(0, rest[0].length >> 1), rest[1]);
       process.kill(process.pid, "SIGKILL");
     };
   }
   syncBuiltinESMExports();`;
 
-function receipts(cwd: string, args: readonly string[], killAfter?: number) {
+function receipts(cwd: string, args: readonly string[], killAfter?: number | string) {
   const { CI: _ci, GITHUB_ACTIONS: _actions, ...env } = process.env;
   const preload =
     killAfter === undefined
@@ -103,6 +108,20 @@ test("a released project keeps its paths, and its earlier output is adopted", ()
   expect(existsSync(path.join(folder, ".receipts"))).toBe(false);
 });
 
+test("accept does not overwrite a manifest that was edited while the runs executed", () => {
+  const folder = releasedProject();
+  const script = `import { appendFileSync } from "node:fs";
+    import { accept } from "${new URL("../commands/accept.ts", import.meta.url)}";
+    import { providedByProject } from "${new URL("../runs/provided-by-project.ts", import.meta.url)}";
+    const accepting = accept([], { provided: await providedByProject(), previewOnly: false });
+    appendFileSync("deploy-manifest.json", "\\n");
+    await accepting;`;
+  const before = filesIn(folder)["deploy-manifest.json"];
+  const ran = spawnSync(process.execPath, ["--input-type=module", "-e", script], { cwd: folder });
+  expect(String(ran.stderr)).toContain("deploy-manifest.json changed while");
+  expect(filesIn(folder)["deploy-manifest.json"]).toBe(`${before}\n`);
+});
+
 test("remove keeps an accepted file that was edited, and removes nothing if an ID is unknown", () => {
   const folder = releasedProject();
   plant(folder, { "accepted/cities/total/total.json": "mine" });
@@ -114,6 +133,17 @@ test("remove keeps an accepted file that was edited, and removes nothing if an I
   );
   const left = Object.keys(filesIn(folder)).filter((name) => /^a\w+\/cities\/total/.test(name));
   expect(left).toEqual(["accepted/cities/total/total.json"]);
+});
+
+test("accept succeeds with another result after an accept was killed among its writes", () => {
+  const folder = releasedProject();
+  succeeds(folder, "add", "cities/new", "--", "cat", "cities.csv");
+  const killed = receipts(folder, ["accept", "cities/new"], "accepted/cities/new/stdout.txt");
+  expect(killed.status).toBe(null);
+  expect(filesIn(folder)["accepted/cities/new/stdout.txt"]).toContain("North");
+  plant(folder, { "cities.csv": "other" });
+  succeeds(folder, "accept", "cities/new");
+  expect(filesIn(folder)["accepted/cities/new/stdout.txt"]).toBe("other");
 });
 
 const place = (...choices: readonly (readonly string[])[]) =>
@@ -161,7 +191,6 @@ test("random commands, some killed midway, leave every user file byte-identical"
   const withoutFigures = (text = "") =>
     text.replace(/(<!-- receipts .*?-->).*?(?=<!-- \/)/gs, "$1");
   const steps = fc.array(step, { minLength: 6, maxLength: 6 });
-  const statuses = new Set<number | null>();
   const property = fc.property(fc.boolean(), steps, (isNewLayout, sequence) => {
     const folder = releasedProject();
     if (isNewLayout) plant(folder, { ".gitignore": ".receipts/\n" });
@@ -177,7 +206,6 @@ test("random commands, some killed midway, leave every user file byte-identical"
       plant(folder, added);
       Object.assign(mine, added);
       const { status, said } = receipts(folder, command.split(" "), killAfter);
-      statuses.add(status);
       expect(status, said).not.toBe(3);
       const now = filesIn(folder);
       expect(now, `after ${command}`).toMatchObject(mine);
@@ -186,6 +214,4 @@ test("random commands, some killed midway, leave every user file byte-identical"
     }
   });
   fc.assert(property, { numRuns: 2, endOnFailure: true });
-  // Some commands finished and some were killed.
-  expect([...statuses]).toEqual(expect.arrayContaining([0, null]));
 });

@@ -1,4 +1,4 @@
-import { statSync, writeFileSync } from "node:fs";
+import { mkdtempSync, statSync, writeFileSync } from "node:fs";
 import os from "node:os";
 import path from "node:path";
 import * as core from "@actions/core";
@@ -79,7 +79,10 @@ async function show(results: Results, event: PullRequest, environment: Environme
   const comment = `${mark}\n${text}`;
   const isNeeded = isWorthAComment(results);
   // Lets a separate job post the comment, one that runs no code of the pull request.
-  const file = path.join(folder || os.tmpdir(), "receipts-comment.md");
+  const file = path.join(
+    folder || mkdtempSync(path.join(os.tmpdir(), "receipts-")),
+    "receipts-comment.md",
+  );
   writeFileSync(file, comment);
   core.setOutput("comment", file);
   core.setOutput("needed", String(isNeeded));

@@ -24,7 +24,7 @@ beforeAll(async () => {
   folder = mkdtempSync(path.join(tmpdir(), "astro-example-"));
   cpSync(inRoot("examples", "astro"), folder, {
     recursive: true,
-    filter: (file) => !/\/(node_modules|dist|artifacts|\.astro)$/.test(file),
+    filter: (file) => !/\/(node_modules|dist|artifacts|\.receipts|\.astro)$/.test(file),
   });
   writeFileSync(path.join(folder, "receipts-astro.tgz"), (await astroPackage()).bytes);
   writeFileSync(path.join(folder, "receipts.tgz"), (await enginePackage()).bytes);
