@@ -1,4 +1,5 @@
 import { checkMarkedFiles } from "./markdown/marked-files.ts";
+import { openProject } from "./project.ts";
 import { thisBuilder } from "./publishing/builders.ts";
 import { sinceDeploy } from "./publishing/previous.ts";
 import { type Published, publish } from "./publishing/publish.ts";
@@ -6,10 +7,12 @@ import type { Judged } from "./runs/compare.ts";
 import { providedByProject } from "./runs/provided-by-project.ts";
 import { canPublish, explanation, tally, toolNotes } from "./runs/report.ts";
 import { type Rerun as EngineRerun, rerunAll } from "./runs/rerun-all.ts";
+import { sandboxLines } from "./runs/sandbox-report.ts";
 
 // The engine's public API, for programs such as a site builder's integration.
 
 export type { Published };
+export { openProject };
 
 /** The result of `refresh`: one entry in `runs` for each run in the manifest, and what `publishInto` needs. */
 export type Rerun = EngineRerun & {
@@ -66,6 +69,7 @@ export async function refresh({
   for (const each of troubled) log(explanation(each));
   log(tally(rerun.judged));
   for (const note of toolNotes(rerun.judged)) log(note);
+  for (const line of sandboxLines(rerun.executions)) log(line);
   const runs = rerun.judged.map(({ row, findings: _, ...outcome }) => ({ id: row.id, ...outcome }));
   return { ...rerun, runs };
 }

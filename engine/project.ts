@@ -7,18 +7,33 @@ export const manifestPath = "deploy-manifest.json";
 export const acceptedFolder = "accepted";
 
 /** The project's top folder: the nearest one from here upwards that holds a manifest, or else this one. */
-export const root = projectAbove(process.cwd());
+export let root = projectAbove(process.cwd());
 
 /** The git-ignored directory in which a project created by `receipts init` keeps its working files. */
 export const workFolder = ".receipts";
 
-const hasWorkFolder = usesWorkFolder();
-
 /** The outputs of the last rerun, which are never committed. */
-export const artifactsFolder = hasWorkFolder ? `${workFolder}/artifacts` : "artifacts";
+export let artifactsFolder: string;
 
 /** The directory of the reports that `accept` writes. */
-export const reportsFolder = hasWorkFolder ? workFolder : "build";
+export let reportsFolder: string;
+
+openProject(root);
+
+/**
+ * Selects the project that contains a directory, in place of the one that contains the working directory. Returns its
+ * absolute path, and the relative path of its latest outputs.
+ */
+export function openProject(directory: string): {
+  readonly root: string;
+  readonly artifacts: string;
+} {
+  root = projectAbove(path.resolve(directory));
+  const hasWorkFolder = usesWorkFolder();
+  artifactsFolder = hasWorkFolder ? `${workFolder}/artifacts` : "artifacts";
+  reportsFolder = hasWorkFolder ? workFolder : "build";
+  return { root, artifacts: artifactsFolder };
+}
 
 /** Returns an absolute path for one that is relative to the project. */
 export function inRoot(...parts: readonly string[]): string {

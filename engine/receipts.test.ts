@@ -132,7 +132,8 @@ test("the API's deprecated names behave like their replacements", () => {
     cwd: folder,
     encoding: "utf8",
   });
-  expect(ran.stdout, ran.stderr).toBe(
+  expect(ran.stdout).toMatch(/^log Sandbox: (bubblewrap|none) \(1 run\)\.$/m);
+  expect(ran.stdout.replace(/^\w+ (Sandbox:|Without bubblewrap).*\n/gm, ""), ran.stderr).toBe(
     "log 1 run, 1 good\ntell 1 run, 1 good\ncities/people good cities/people\ntrue true\n",
   );
 });

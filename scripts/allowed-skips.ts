@@ -44,6 +44,12 @@ export const allowedSkips: readonly AllowedSkip[] = [
     when: ({ hasProgram, hasSysAdmin }) => hasProgram("bwrap") && !hasSysAdmin,
   },
   {
+    file: "engine/runs/starting/sandbox.test.ts",
+    title: /^where the system has bubblewrap /,
+    reason: "Ubuntu 24.04 and most containers do not let unprivileged processes create a sandbox.",
+    when: ({ hasProgram, hasSysAdmin }) => hasProgram("bwrap") && !hasSysAdmin,
+  },
+  {
     file: "ledger/commands/folder-lock.test.ts",
     title: /^two containers on one volume: /,
     reason: "Creating a PID namespace needs CAP_SYS_ADMIN.",

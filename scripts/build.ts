@@ -29,6 +29,7 @@ import {
   readManifest,
   reportToWorkflow,
   rerunAll,
+  sandboxLines,
   tally,
   UnusableFile,
   writeAll,
@@ -188,7 +189,7 @@ async function build(options: Options): Promise<number> {
   for (const { file, sentence } of problems) complain(`${out}/${file} ${sentence}`);
   annotate(problems);
   reportNotRerun(rerun);
-  say(`\n${tally(rerun.judged)}`);
+  say(["", tally(rerun.judged), ...sandboxLines(rerun.executions)].join("\n"));
   if (problems.length + violations > 0) {
     complain(`build: the site check failed. Problems found: ${problems.length + violations}.`);
     return 1;

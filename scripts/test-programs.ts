@@ -28,7 +28,7 @@ const programs = [
     name: "bubblewrap",
     packages: ["bubblewrap"],
     here: () => spawnSync("bwrap", ["--version"]).status === 0,
-    tests: "the sandbox for programs other than Node",
+    tests: "the sandbox of runs",
   },
   {
     name: "jq",

@@ -2,6 +2,7 @@ import path from "node:path";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { root } from "../project.ts";
 import { type Execution, execute } from "../runs/execute.ts";
+import { deniedFeature } from "../runs/starting/node.ts";
 import { type Provided, programsOf } from "../runs/starting/provided.ts";
 import { installedVersion } from "../runs/tools.ts";
 import { mediaTypeOf } from "./media-type.ts";
@@ -23,7 +24,15 @@ export type Asked = {
 export type Proposal = { readonly run: Run; readonly execution: Execution };
 
 /** No manifest row can be derived from the command. The message says why. */
-export class CannotPropose extends Error {}
+export class CannotPropose extends Error {
+  /** True if the message names the fix itself. */
+  readonly hasFix: boolean;
+
+  constructor(message: string, { hasFix = false } = {}) {
+    super(message);
+    this.hasFix = hasFix;
+  }
+}
 
 /** A program may miss one file after the other. */
 const triesMax = 100;
@@ -43,6 +52,8 @@ export async function proposeRun(asked: Asked, provided: Provided): Promise<Prop
     if (execution.exitCode === asked.exitCode && !said.includes("ERR_ACCESS_DENIED")) {
       return { run: withProducts(run, execution), execution };
     }
+    const denied = deniedFeature(said);
+    if (denied !== undefined) throw new CannotPropose(denied, { hasFix: true });
     const endings = [...new Set([...materials].map((name) => path.extname(name)))];
     const missed = namedFiles(said, directory, endings).filter((name) => !materials.has(name));
     if (missed.length === 0) throw new CannotPropose(sentence(asked, execution));

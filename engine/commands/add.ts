@@ -92,8 +92,12 @@ async function proposed(asked: Parameters<typeof proposeRun>[0]): Promise<Propos
     return await proposeRun(asked, await providedByProject());
   } catch (error) {
     if (!(error instanceof CannotPropose || error instanceof Unavailable)) throw error;
+    const advice =
+      error instanceof CannotPropose && error.hasFix
+        ? ""
+        : " Use --reads FILE to add an input, or --exit N to expect a non-zero exit code.";
     throw new CannotRun(
-      `add: ${asked.command.join(" ")}: ${error.message}\nNothing was added. Use --reads FILE to add an input, or --exit N to expect a non-zero exit code.`,
+      `add: ${asked.command.join(" ")}: ${error.message}\nNothing was added.${advice}`,
     );
   }
 }

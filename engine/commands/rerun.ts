@@ -16,6 +16,7 @@ import {
   unavailableError,
 } from "../runs/report.ts";
 import { type Rerun, rerunAll } from "../runs/rerun-all.ts";
+import { sandboxLines } from "../runs/sandbox-report.ts";
 import { type Selection, selected } from "../runs/selection.ts";
 import { saveShard } from "../runs/shards.ts";
 import type { Provided } from "../runs/starting/provided.ts";
@@ -63,10 +64,7 @@ export async function rerun(
   await reportToWorkflow(judged);
   tell(`\n${tally(judged)}`);
   for (const note of toolNotes(judged)) tell(note);
-  const open = [...done.executions.values()].filter(({ guard }) => guard === "folder").length;
-  if (open > 0) {
-    tell(`${open} ran without a sandbox: bubblewrap (bwrap) is not available on this machine.`);
-  }
+  for (const line of sandboxLines(done.executions)) tell(line);
   const problems = await otherProblems(done, text);
   const skipped = mustExecute ? unavailableError(judged) : undefined;
   if (skipped !== undefined) problems.push(skipped);

@@ -49,7 +49,7 @@ export function acceptedDirectory(runs: readonly Run[]): OwnedDirectory {
 /** Throws `UnusableFile` unless the outputs of `selected` can be stored. `runs` are all runs of the manifest. */
 export function checkArtifacts(selected: readonly Run[], runs: readonly Run[]): void {
   for (const run of selected) checkOverlap(run, runs);
-  const names = ["rerun.json", "reuse.json", ...selected.flatMap(namesOf)];
+  const names = ["rerun.json", "reuse.json", "sandboxes.json", ...selected.flatMap(namesOf)];
   const isFullPass = selected.length === runs.length;
   checkWritable(artifactsDirectory(runs), names, () => isFullPass);
 }
@@ -120,9 +120,9 @@ function digestsOf({ id, products, byproducts }: Run): readonly (readonly [strin
   );
 }
 
-/** Returns `rerun.json`, `reuse.json` and the outputs in the latter, if receipts wrote these two. */
+/** Returns `rerun.json`, `sandboxes.json`, `reuse.json` and the outputs in the last, if receipts wrote them. */
 function listedByCache(base: string): readonly (readonly [string, string])[] {
-  const documents = ["rerun", "reuse"].flatMap((kind) => {
+  const documents = ["rerun", "reuse", "sandboxes"].flatMap((kind) => {
     const bytes = readInside(base, `${kind}.json`);
     const start = new RegExp(`^\\{\\s*"schema": ?"receipts\\.${kind}/\\d+"`);
     return bytes && start.test(bytes.toString()) ? [[`${kind}.json`, sha256(bytes)] as const] : [];

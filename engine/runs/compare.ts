@@ -8,6 +8,7 @@ import { differencesBetween, sha256 } from "./differences.ts";
 import type { Execution } from "./execute.ts";
 import { lineEndingChange, lineEndingFix } from "./line-endings.ts";
 import { lineOf } from "./manifest-file.ts";
+import { deniedFeature } from "./starting/node.ts";
 import { toolChanges } from "./tools.ts";
 
 /** A row as it really ran, with every digest filled in, and its verdict. */
@@ -201,7 +202,8 @@ function faultsOf(run: Run, execution: Execution): readonly Finding[] {
     faults.push(finding("product", name, "was written, but is not declared"));
   }
   if (execution.stderr.includes("ERR_ACCESS_DENIED")) {
-    faults.push(finding("process", run.command[0], "accessed an undeclared input"));
+    const message = deniedFeature(execution.stderr.toString()) ?? "accessed an undeclared input";
+    faults.push(finding("process", run.command[0], message));
   }
   return faults;
 }

@@ -7,6 +7,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { inRoot } from "../project.ts";
 import { judge, judgeSecond, rowOf } from "./compare.ts";
 import { execute, strangeSurroundings } from "./execute.ts";
+import { hasBubblewrap } from "./starting/bubblewrap.ts";
 import { networkOptions } from "./starting/node.ts";
 import type { Program } from "./starting/program.ts";
 
@@ -110,7 +111,7 @@ describe("a run is one process that can reach its materials and nothing else", (
     expect(networkOptions({ requires: [] }, new Set<string>(known))).toEqual([]);
   });
 
-  test("one that requires none reaches none where Node can keep it from that", async () => {
+  test("a run that requires no server has no network under bubblewrap or Node 25", async () => {
     const server = createServer((socket) => socket.end());
     await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
     const bound = server.address();
@@ -123,7 +124,8 @@ describe("a run is one process that can reach its materials and nothing else", (
     const { stdout } = await execute(run, file);
     server.close();
     const isShut = process.allowedNodeEnvironmentFlags.has("--allow-net");
-    expect(stdout.toString().split("\n")[0]).toBe(isShut ? "ERR_ACCESS_DENIED" : "open");
+    const otherwise = hasBubblewrap("node") ? "ECONNREFUSED" : "open";
+    expect(stdout.toString().split("\n")[0]).toBe(isShut ? "ERR_ACCESS_DENIED" : otherwise);
   });
 
   test("the caller's environment does not reach it", async () => {

@@ -6,9 +6,10 @@ import { Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
 import { endAfterUs, removeAfterUs } from "@receipts/disk/cleanup-on-exit.ts";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
+import type { Sandbox } from "@receipts/formats/engine/sandboxes.ts";
 import { root } from "../project.ts";
 import { launchOf, type RunDirectories, type Surroundings } from "./starting/launch.ts";
-import type { Guard, Program } from "./starting/program.ts";
+import type { Program } from "./starting/program.ts";
 
 /** What a process did, in bytes. File names are relative to the run's directory. */
 export type Execution = {
@@ -23,8 +24,8 @@ export type Execution = {
   /** Materials as they were read, by name. */
   readonly materials: ReadonlyMap<string, Buffer>;
   readonly usage: Usage;
-  /** What kept the process within its folder; left out of one that another machine has executed. */
-  readonly guard?: Guard;
+  /** Undefined if the execution comes from a shard that does not record it. */
+  readonly sandbox?: Sandbox | undefined;
 };
 
 /** What a process took: never the same twice, so it may reach no artifact. */
@@ -54,8 +55,8 @@ const secondsMax = 300;
 
 /**
  * Executes one run as a process of its own in a fresh folder that holds the declared materials and
- * nothing else. Where the machine can, a guard keeps it from other files and from the network; the
- * execution names the guard.
+ * nothing else. It uses the strongest sandbox that works on this machine, and the execution
+ * names that sandbox.
  *
  * Throws when a material does not exist.
  */
@@ -103,8 +104,8 @@ async function start(
   run: Run,
   program: Program,
   place: RunDirectories,
-): Promise<Pick<Execution, "exitCode" | "stdout" | "stderr" | "usage" | "guard">> {
-  const { guard, file, args, environment } = launchOf(run, program, place);
+): Promise<Pick<Execution, "exitCode" | "stdout" | "stderr" | "usage" | "sandbox">> {
+  const { sandbox, file, args, environment } = launchOf(run, program, place);
   const startedOn = new Date().toISOString();
   const started = performance.now();
   const child = spawn(file, args, {
@@ -131,7 +132,7 @@ async function start(
     durationMs: Math.round(performance.now() - started),
     peakMemoryBytes: peakKilobytes.length === 0 ? undefined : Number(peakKilobytes) * 1024,
   };
-  return { exitCode, stdout, stderr, usage, guard };
+  return { exitCode, stdout, stderr, usage, sandbox };
 }
 
 /** Collects all that a process writes to one of its pipes. */

@@ -13,5 +13,6 @@ export { readManifest } from "./manifest-file.ts";
 export { followed } from "./progress.ts";
 export { canPublish, explanation, progressLine, reportToWorkflow, tally } from "./report.ts";
 export { type Rerun, rerunAll, writeAll } from "./rerun-all.ts";
+export { sandboxLines } from "./sandbox-report.ts";
 export { joinShards, saveShard } from "./shards.ts";
 export { UnusableFile } from "./unusable-file.ts";

@@ -22,6 +22,7 @@ import { execute, plainSurroundings, readMaterials, strangeSurroundings } from "
 import { type ManifestFile, readManifest } from "./manifest-file.ts";
 import { type Requirements, Unavailable, verdictWithout } from "./requirements.ts";
 import { openMemory } from "./reuse.ts";
+import { writeSandboxes } from "./sandbox-report.ts";
 import { longestFirst } from "./selection.ts";
 import type { Surroundings } from "./starting/launch.ts";
 import { type Programs, type Provided, programsOf } from "./starting/provided.ts";
@@ -116,6 +117,7 @@ export async function rerunAll({
   const inOrder = selected.flatMap(({ id }) => judged.get(id) ?? []);
   const rerun = concluded(inOrder, { executions, unavailable }, { text, manifest });
   await writeReport(rerun.report, manifest);
+  writeSandboxes([...judged.keys()], executions);
   await memory.save();
   return rerun;
 }
@@ -129,6 +131,7 @@ export async function writeAll(rerun: Rerun): Promise<void> {
     if (execution !== undefined) await writeArtifacts(row, execution);
   }
   await writeReport(rerun.report, rerun.before);
+  writeSandboxes([...rerun.executions.keys()], rerun.executions);
 }
 
 /** Writes `artifacts/rerun.json`: these findings, and its earlier ones about rows that were not executed now. */

@@ -1,6 +1,7 @@
 import { createHash } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { sandboxSchema } from "@receipts/formats/engine/sandboxes.ts";
 import { z } from "zod";
 import { changeFiles } from "../ownership/owned-directory.ts";
 import { artifactsDirectory } from "../ownership/run-files.ts";
@@ -8,6 +9,7 @@ import { artifactsFolder, inRoot } from "../project.ts";
 import { filesOf } from "./accepted.ts";
 import { sha256 } from "./differences.ts";
 import { type Execution, readMaterials } from "./execute.ts";
+import { hasBubblewrap } from "./starting/bubblewrap.ts";
 import type { Programs } from "./starting/provided.ts";
 import { installedVersion } from "./tools.ts";
 
@@ -18,6 +20,7 @@ const rowSchema = z.strictObject({
   /** Digest of all that the result depends on. */
   key: z.string(),
   exitCode: z.int(),
+  sandbox: sandboxSchema.optional(),
   undeclared: z.array(z.string()),
   /** Digests of what was written, by the name of its file below `artifacts/<id>/`. */
   files: z.record(z.string(), z.string()),
@@ -35,8 +38,6 @@ const recordSchema = z.strictObject({
 
 type Kept = z.infer<typeof rowSchema>;
 
-const recordFile = inRoot(artifactsFolder, "reuse.json");
-
 /** What was executed on this machine before. */
 export type Memory = {
   /** Returns the earlier execution of a run, when all that can change its result is as it was then. */
@@ -47,7 +48,7 @@ export type Memory = {
 
 /** Opens what this machine keeps of earlier executions; a record that cannot be read counts as none. */
 export async function openMemory(programs: Programs): Promise<Memory> {
-  const text = await readFile(recordFile, "utf8").catch(() => "null");
+  const text = await readFile(inRoot(artifactsFolder, "reuse.json"), "utf8").catch(() => "null");
   const kept = new Map(Object.entries(recorded(text)));
   return {
     async recall(run) {
@@ -77,12 +78,13 @@ function recorded(text: string): Readonly<Record<string, Kept>> {
 }
 
 function rowOf(run: Run, execution: Execution, programs: Programs): Kept {
-  const { exitCode, undeclared, materials, usage } = execution;
+  const { exitCode, sandbox, undeclared, materials, usage } = execution;
   const { peakMemoryBytes: peak, ...clocks } = usage;
   const files = [...filesOf(execution)].map(([name, bytes]) => [name, sha256(bytes)]);
   return {
     key: keyOf(run, materials, programs),
     exitCode,
+    sandbox,
     undeclared: [...undeclared],
     files: Object.fromEntries(files),
     usage: { ...clocks, ...(peak === undefined ? {} : { peakMemoryBytes: peak }) },
@@ -94,6 +96,8 @@ function keyOf(run: Run, materials: ReadonlyMap<string, Buffer>, programs: Progr
   const { directory, command, products, requires, tools = [] } = run;
   const parts = {
     node: process.version,
+    // A result from a weaker sandbox may depend on an undeclared file.
+    bubblewrap: hasBubblewrap(),
     directory,
     command,
     products: products.map(({ name }) => name),
@@ -108,7 +112,7 @@ function keyOf(run: Run, materials: ReadonlyMap<string, Buffer>, programs: Progr
 /** Returns what an earlier execution wrote, when all of it still lies there as it was written. */
 async function stored(
   run: Run,
-  { exitCode, undeclared, files, usage }: Kept,
+  { exitCode, sandbox, undeclared, files, usage }: Kept,
   materials: ReadonlyMap<string, Buffer>,
 ): Promise<Execution | undefined> {
   const read = new Map<string, Buffer>();
@@ -125,6 +129,7 @@ async function stored(
   });
   return {
     exitCode,
+    sandbox,
     undeclared,
     materials,
     stdout,

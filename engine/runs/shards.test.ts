@@ -23,7 +23,11 @@ beforeAll(async () => {
     const executions = new Map<string, Execution>();
     for (const id of selected(ids, { only: undefined, shard: { index, of: 3 } })) {
       const run = manifest.runs.find((each) => each.id === id);
-      if (run !== undefined) executions.set(id, await acceptedExecution(run));
+      if (run !== undefined)
+        executions.set(id, {
+          ...(await acceptedExecution(run)),
+          sandbox: index === 1 ? "none" : "node",
+        });
     }
     await saveShard(path.join(saved, `shard-${index}`), { executions, before: manifest });
   }
@@ -56,6 +60,15 @@ test("shards join to one pass, in the manifest's order, with the manifest's text
     durationMs: 1,
     peakMemoryBytes: 2,
   });
+});
+
+test("a joined run has the sandbox of its shard, and none is claimed if the shard records none", async () => {
+  const { executions } = await joinedAfter((folder) =>
+    rmSync(path.join(folder, "shard-3/sandboxes.json")),
+  );
+  const sandboxes = new Set([...executions.values()].map(({ sandbox }) => sandbox));
+  expect(sandboxes).toEqual(new Set(["none", "node", undefined]));
+  expect(executions.get("admission/escrow")?.sandbox).toBe("none");
 });
 
 test("a result that a machine changed is bad where it is joined", async () => {

@@ -1,6 +1,11 @@
 import { readdir, readFile } from "node:fs/promises";
 import path from "node:path";
 import { encodeManifest, type Run } from "@receipts/formats/engine/manifest.ts";
+import {
+  encodeSandboxes,
+  type Sandbox,
+  sandboxesName,
+} from "@receipts/formats/engine/sandboxes.ts";
 import { z } from "zod";
 import { changeFiles } from "../ownership/owned-directory.ts";
 import { withheldInputs } from "../privacy/withheld-inputs.ts";
@@ -11,6 +16,7 @@ import { parsedJson, sha256 } from "./differences.ts";
 import { type Execution, readMaterials } from "./execute.ts";
 import { readManifest } from "./manifest-file.ts";
 import { concluded, type Rerun } from "./rerun-all.ts";
+import { readSandboxes } from "./sandbox-report.ts";
 import { UnusableFile } from "./unusable-file.ts";
 
 // Rows spread over machines: each leaves what its rows gave in a folder, and one machine joins them.
@@ -72,6 +78,8 @@ export async function saveShard(
     runs,
   };
   write.set(shardName, Buffer.from(`${JSON.stringify(shard, null, 2)}\n`));
+  const sandboxes = [...executions].map(([id, { sandbox }]) => [id, sandbox] as const);
+  write.set(sandboxesName, Buffer.from(encodeSandboxes(sandboxes)));
   const directory = { base: folder, record: path.join(folder, ".owned-shard") };
   changeFiles(
     { ...directory, mayRestore: (_, isWritten) => isWritten, adoptsIdentical: true },
@@ -101,7 +109,12 @@ export async function joinShards(
   return concluded(results, { executions, unavailable: new Map() }, file);
 }
 
-type Saved = ReadonlyMap<string, { readonly run: ShardRun; readonly folder: string }>;
+type SavedRun = {
+  readonly run: ShardRun;
+  readonly folder: string;
+  readonly sandbox: Sandbox | undefined;
+};
+type Saved = ReadonlyMap<string, SavedRun>;
 
 /** Identifies a withheld input without its digest. A changed input makes its run `bad`, whatever the change is. */
 function withheldVersion(run: Run | undefined, name: string, bytes: Buffer): string {
@@ -114,7 +127,7 @@ function unusable(problem: string): UnusableFile {
 }
 
 async function readShards(folder: string, manifest: string): Promise<Saved> {
-  const saved = new Map<string, { readonly run: ShardRun; readonly folder: string }>();
+  const saved = new Map<string, SavedRun>();
   for (const own of await shardFolders(folder)) {
     const file = path.join(own, shardName);
     const text = await readFile(file, "utf8").catch(() => "");
@@ -123,12 +136,17 @@ async function readShards(folder: string, manifest: string): Promise<Saved> {
     if (shard.manifest !== manifest) {
       throw unusable(`${file}: saved from a different deploy-manifest.json`);
     }
+    const sandboxes = readSandboxes(own);
     for (const run of shard.runs) {
       const twin = saved.get(run.id);
       if (twin !== undefined) {
         throw new UnusableFile(`${run.id} is in two shards: ${twin.folder}, ${own}. Remove one.`);
       }
-      saved.set(run.id, { run, folder: path.join(own, "runs", run.id) });
+      saved.set(run.id, {
+        run,
+        folder: path.join(own, "runs", run.id),
+        sandbox: sandboxes.get(run.id),
+      });
     }
   }
   return saved;
@@ -169,6 +187,7 @@ async function executionOf(run: Run, saved: Saved): Promise<Execution> {
     undeclared,
     materials,
     products,
+    sandbox: found.sandbox,
     stdout: await read("stdout.txt"),
     stderr: await read("stderr.txt"),
     usage: { ...usage, peakMemoryBytes: usage.peakMemoryBytes },

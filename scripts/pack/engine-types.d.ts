@@ -47,6 +47,15 @@ export declare function refresh(options: {
   readonly tell?: (line: string) => void;
 }): Promise<Rerun>;
 
+/**
+ * Selects the project that contains a directory, in place of the one that contains the working directory. Returns its
+ * absolute path, and the relative path of its latest outputs.
+ */
+export declare function openProject(directory: string): {
+  readonly root: string;
+  readonly artifacts: string;
+};
+
 /** Returns whether cached results may be used with these environment variables. */
 export declare function mayReuse(environment: Record<string, string | undefined>): boolean;
 

@@ -1,5 +1,10 @@
 import { decodeManifest, type Run, type Verdict } from "@receipts/formats/engine/manifest.ts";
 import { type Finding, rerunReportSchema } from "@receipts/formats/engine/rerun-report.ts";
+import {
+  decodeSandboxes,
+  type Sandbox,
+  sandboxesName,
+} from "@receipts/formats/engine/sandboxes.ts";
 import { fault } from "./fault.ts";
 import { repositoryText } from "./repository.ts";
 
@@ -40,6 +45,11 @@ export function runNamed(id: string, where?: string): ShownRun {
     where,
     `no run is called "${id}". The manifest has: ${runs.map(({ run }) => run.id).join(", ")}`,
   );
+}
+
+/** Returns the sandbox in which a run was executed for this build; undefined if it was not executed. */
+export function sandboxOf({ id }: Run): Sandbox | undefined {
+  return decodeSandboxes(repositoryText(`artifacts/${sandboxesName}`)).get(id);
 }
 
 /** Counts all runs, and those that reproduced the accepted result. */

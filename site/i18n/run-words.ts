@@ -1,4 +1,5 @@
 import type { Verdict } from "@receipts/formats/engine/manifest.ts";
+import type { Sandbox } from "@receipts/formats/engine/sandboxes.ts";
 
 const en = {
   verdicts: {
@@ -17,6 +18,15 @@ const en = {
     unavailable: "This machine lacks what the run needs. You see the accepted result.",
     edited: "Its sources have changed, and the new result is not accepted yet.",
   } satisfies Record<Verdict, string>,
+  sandbox: "Sandbox",
+  sandboxes: {
+    "bubblewrap+node":
+      "bubblewrap and Node’s permission model. The project and the home directory were hidden, except for the program itself.",
+    bubblewrap:
+      "bubblewrap. The project and the home directory were hidden, except for installed tools. System files were readable.",
+    node: "Node’s permission model only. It limits file access through node:fs, but not through node:sqlite.",
+    none: "None. The command could read any file by its absolute path, and use the network.",
+  } satisfies Record<Sandbox, string>,
   receipt: "Receipt",
   run: "Run",
   command: "Command",
@@ -28,7 +38,7 @@ const en = {
   ownPage: "page",
   pageOf: (name: string) => `page of ${name}`,
   inputs: "Inputs",
-  inputsHelp: "The program ran in an empty folder and could read only these files.",
+  inputsHelp: "The program ran in a directory that contained only these files.",
   outputs: "Outputs",
   outputsHelp: "The program wrote these files. Numbers on other pages come from them.",
   asTree: "As a tree",
@@ -90,6 +100,15 @@ const ja: typeof en = {
     unavailable: "必要なものがないため、実行していません。表示は承認済みの結果です。",
     edited: "ソースが変わりました。新しい結果はまだ承認されていません。",
   },
+  sandbox: "サンドボックス",
+  sandboxes: {
+    "bubblewrap+node":
+      "bubblewrapとNodeのパーミッションモデル。プロジェクトとホームディレクトリは、プログラム本体を除いて見えない状態でした。",
+    bubblewrap:
+      "bubblewrap。プロジェクトとホームディレクトリは、インストール済みのツールを除いて見えない状態でした。システムのファイルは読み取れました。",
+    node: "Nodeのパーミッションモデルのみ。node:fsによるファイルアクセスは制限されますが、node:sqliteは制限されません。",
+    none: "なし。コマンドは絶対パスで任意のファイルを読み取れ、ネットワークも使える状態でした。",
+  },
   receipt: "実行記録",
   run: "実行",
   command: "コマンド",
@@ -101,7 +120,7 @@ const ja: typeof en = {
   ownPage: "ページ",
   pageOf: (name) => `ページ：${name}`,
   inputs: "入力",
-  inputsHelp: "プログラムは空のフォルダーで動き、次のファイルだけを読めました。",
+  inputsHelp: "プログラムは、次のファイルだけを置いたフォルダーで実行しました。",
   outputs: "出力",
   outputsHelp:
     "プログラムが書き出したファイルです。ほかのページの数字は、ここから読み取っています。",

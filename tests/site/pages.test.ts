@@ -211,6 +211,15 @@ describe("every page", () => {
   });
 });
 
+test.for([
+  ["en", "Sandbox", /Node’s permission model/],
+  ["ja", "サンドボックス", /Nodeのパーミッションモデル/],
+] as const)("a run's page in %s names its sandbox", async ([language, term, sandbox]) => {
+  const page = await freshTab();
+  await page.goto(site.address(`${language}/runs/admission/escrow/`));
+  expect(await page.locator(`dt:text-is("${term}") + dd`).textContent()).toMatch(sandbox);
+});
+
 describe("the theme", () => {
   test("follows the system until a reader chooses, and keeps the choice", async () => {
     const page = await freshTab({ colorScheme: "dark" });

@@ -1,64 +1,94 @@
-import { execFileSync } from "node:child_process";
-import { existsSync, realpathSync } from "node:fs";
+import { spawnSync } from "node:child_process";
+import { existsSync } from "node:fs";
 import os from "node:os";
 import path from "node:path";
 import { root } from "../../project.ts";
+import { installationsOf } from "./installations.ts";
+import { mountArguments, realPath } from "./mounts.ts";
+import { programNamed } from "./program.ts";
 
-let works: boolean | undefined;
+/** The kinds of run that need different arguments. */
+export type Profile = "executable" | "node" | "node with a server";
 
-/** Tells whether this machine has `bwrap`, and lets it make a sandbox: some systems forbid that. */
-export function hasBubblewrap(): boolean {
-  works ??= tryIt();
-  return works;
+/** The parts of the machine that one command gets, apart from its own installation and the system. */
+export type Access = {
+  readonly readable: readonly string[];
+  readonly writable: readonly string[];
+  readonly directory: string;
+};
+
+/**
+ * A Node run that requires a server stays in the server's network, PID and user namespaces: it may connect to a TCP
+ * port, and `yichus race` pauses the server's processes with signals.
+ */
+const namespaces: Readonly<Record<Profile, readonly string[]>> = {
+  executable: ["--unshare-all"],
+  node: ["--unshare-all"],
+  "node with a server": ["--unshare-ipc", "--unshare-uts"],
+};
+
+const probeSecondsMax = 20;
+const problems = new Map<string, string | undefined>();
+
+/**
+ * Tells whether bubblewrap can start this kind of run here. The probe uses the arguments of a real run: a container
+ * may allow namespaces but forbid mounting `/proc`.
+ */
+export function hasBubblewrap(profile: Profile = "executable"): boolean {
+  const key = JSON.stringify([profile, root, process.env["PATH"]]);
+  if (!problems.has(key)) problems.set(key, probe(profile));
+  return problems.get(key) === undefined;
 }
 
-function tryIt(): boolean {
-  try {
-    execFileSync("bwrap", ["--ro-bind", "/", "/", "--unshare-all", "true"], { stdio: "ignore" });
-    return true;
-  } catch {
-    return false;
-  }
+/** Returns the error of the latest probe that failed. */
+export function knownBubblewrapProblem(): string | undefined {
+  return [...problems.values()].findLast((problem) => problem !== undefined);
+}
+
+function probe(profile: Profile): string | undefined {
+  if (programNamed("bwrap") === undefined) return "bwrap is not installed";
+  const command =
+    profile === "executable" ? ["/bin/sh", "-c", ":"] : [process.execPath, "--version"];
+  const access = { readable: [], writable: [], directory: "/" };
+  const { file, args } = inBubblewrap(profile, command, access);
+  const { status, stderr, error } = spawnSync(file, args, {
+    env: {},
+    encoding: "utf8",
+    stdio: ["ignore", "ignore", "pipe"],
+    timeout: probeSecondsMax * 1000,
+  });
+  if (status === 0) return undefined;
+  return error?.message ?? (stderr.trim().split("\n")[0] || `bwrap exited with code ${status}`);
 }
 
 /**
- * Returns the arguments of `bwrap` that stand before a command: it sees the system read-only, the folders
- * that it may write, and tools that the search path names; neither the project, nor the home folder, nor a
- * network.
+ * Wraps a command in `bwrap`. The system is read-only, and the project, the home directory and `/tmp` are empty,
+ * except for `access` and the installations of tools: those on `PATH`, or only Node's own for a Node run.
  */
-export function sandbox(writable: readonly string[], directory: string) {
-  const hidden = [os.homedir(), root].map(real).filter((folder) => folder !== "/");
-  return [
-    ["--ro-bind", "/", "/"],
-    ["--dev", "/dev"],
-    ["--proc", "/proc"],
-    ["--tmpfs", "/tmp"],
-    ...hidden.flatMap((folder) => [
-      ["--tmpfs", folder],
-      ...toolFolders(folder, hidden).map((tools) => ["--ro-bind", tools, tools]),
-    ]),
-    ...writable.map((folder) => ["--bind", folder, folder]),
-    ["--chdir", directory],
-    ["--unshare-all", "--die-with-parent", "--new-session"],
-    ["--"],
-  ].flat();
-}
-
-/** Returns the folders right below a hidden one that hold tools of the search path, such as `~/.pyenv`. */
-function toolFolders(folder: string, hidden: readonly string[]): readonly string[] {
-  const entries = (process.env["PATH"] ?? "").split(path.delimiter).filter(existsSync).map(real);
-  const owned = entries.filter((entry) => closest(entry, hidden) === folder && entry !== folder);
-  const first = owned.map((entry) => path.relative(folder, entry).split(path.sep)[0] ?? "");
-  return [...new Set(first)].sort().map((name) => path.join(folder, name));
-}
-
-/** Returns the innermost of the folders that holds an entry. */
-function closest(entry: string, folders: readonly string[]): string | undefined {
-  return folders
-    .filter((folder) => entry === folder || entry.startsWith(`${folder}${path.sep}`))
-    .sort((left, right) => right.length - left.length)[0];
-}
-
-function real(folder: string): string {
-  return existsSync(folder) ? realpathSync(folder) : folder;
+export function inBubblewrap(
+  profile: Profile,
+  command: readonly string[],
+  { readable, writable, directory }: Access,
+): { readonly file: string; readonly args: readonly string[] } {
+  const hidden = ["/tmp", os.homedir(), root]
+    .filter(existsSync)
+    .map(realPath)
+    .filter((folder) => folder !== "/");
+  const isNode = profile !== "executable";
+  const toolDirectories = isNode
+    ? [path.dirname(process.execPath)]
+    : (process.env["PATH"] ?? "").split(path.delimiter).filter(path.isAbsolute);
+  const tools = installationsOf(toolDirectories, hidden);
+  const itself = isNode ? [process.execPath] : [];
+  const bwrap = programNamed("bwrap");
+  return {
+    // A Node run has no PATH on which to find it.
+    file: bwrap?.kind === "executable" ? bwrap.file : "bwrap",
+    args: [
+      ...["--ro-bind", "/", "/", "--dev", "/dev", "--proc", "/proc"],
+      ...mountArguments({ hidden, readable: [...tools, ...itself, ...readable], writable }),
+      ...["--chdir", directory, ...namespaces[profile]],
+      ...["--die-with-parent", "--new-session", "--", ...command],
+    ],
+  };
 }

@@ -1,10 +1,11 @@
 import path from "node:path";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
+import type { Sandbox } from "@receipts/formats/engine/sandboxes.ts";
 import type { Environment } from "../requirements.ts";
-import { hasBubblewrap, sandbox } from "./bubblewrap.ts";
+import { hasBubblewrap, inBubblewrap } from "./bubblewrap.ts";
 import { systemLocale } from "./locales.ts";
-import { underPermissions } from "./node.ts";
-import type { Executable, Guard, Program } from "./program.ts";
+import { readsOf, underPermissions } from "./node.ts";
+import type { Executable, Program } from "./program.ts";
 
 /** Everything about the machine that a result must not depend on. */
 export type Surroundings = {
@@ -27,37 +28,47 @@ export type RunDirectories = {
   readonly surroundings: Surroundings;
 };
 
-/** What is started, and what keeps it within the run's folder. */
-export type Launch = {
-  readonly guard: Guard;
+/** A command line and its environment. */
+export type Command = {
   readonly file: string;
   readonly args: readonly string[];
   readonly environment: Environment;
 };
 
 /**
- * Returns how a run's command is started. Its environment is an allow-list: nothing of the caller's
- * reaches a result.
+ * Returns the command that starts a run, and its sandbox. Its environment is an allow-list: nothing of the
+ * caller's reaches a result.
  */
-export function launchOf(run: Run, program: Program, place: RunDirectories): Launch {
-  const { surroundings } = place;
-  const launch =
-    program.kind === "node"
-      ? underPermissions(run, program, place)
-      : underSystem(run, program, place);
-  return {
-    ...launch,
-    environment: {
-      ...surroundings.environment,
-      TZ: surroundings.zone,
-      LANG: surroundings.locale,
-      LC_ALL: surroundings.locale,
-      ...launch.environment,
-    },
+export function launchOf(
+  run: Run,
+  program: Program,
+  place: RunDirectories,
+): Command & { readonly sandbox: Sandbox } {
+  const { scratch, directory, surroundings } = place;
+  const isNode = program.kind === "node";
+  const command = isNode ? underPermissions(run, program, place) : underSystem(run, program, place);
+  const environment = {
+    ...surroundings.environment,
+    TZ: surroundings.zone,
+    LANG: surroundings.locale,
+    LC_ALL: surroundings.locale,
+    ...command.environment,
   };
+  const profile = isNode && run.requires.length > 0 ? "node with a server" : program.kind;
+  if (!hasBubblewrap(profile)) {
+    return { ...command, environment, sandbox: isNode ? "node" : "none" };
+  }
+  // A server that was made for the run is reached by a socket in a folder, which its environment names.
+  const sockets = Object.values(surroundings.environment ?? {}).filter(path.isAbsolute);
+  const wrapped = inBubblewrap(profile, [command.file, ...command.args], {
+    readable: isNode ? [...readsOf(program, place), ...[program.module ?? []].flat()] : [],
+    writable: [scratch, ...sockets],
+    directory,
+  });
+  return { ...wrapped, environment, sandbox: isNode ? "bubblewrap+node" : "bubblewrap" };
 }
 
-function underSystem(run: Run, { file }: Executable, place: RunDirectories): Launch {
+function underSystem(run: Run, { file }: Executable, place: RunDirectories): Command {
   const { scratch, directory, surroundings } = place;
   const own = file.includes("/") && !path.isAbsolute(file) ? path.join(directory, file) : file;
   const args = run.command.slice(1);
@@ -70,9 +81,5 @@ function underSystem(run: Run, { file }: Executable, place: RunDirectories): Lau
     // Python leaves compiled copies of modules beside them, which nobody declares.
     PYTHONDONTWRITEBYTECODE: "1",
   };
-  if (!hasBubblewrap()) return { guard: "folder", file: own, args, environment };
-  // A server that was made for the run is reached by a socket in a folder, which its environment names.
-  const sockets = Object.values(surroundings.environment ?? {}).filter(path.isAbsolute);
-  const walls = sandbox([scratch, ...sockets], directory);
-  return { guard: "bubblewrap", file: "bwrap", args: [...walls, own, ...args], environment };
+  return { file: own, args, environment };
 }

@@ -1,6 +1,6 @@
-import { fileURLToPath } from "node:url";
+import { fileURLToPath, pathToFileURL } from "node:url";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
-import type { Launch, RunDirectories } from "./launch.ts";
+import type { Command, RunDirectories } from "./launch.ts";
 import type { NodeProgram } from "./program.ts";
 
 /**
@@ -34,23 +34,43 @@ function permissionOptions(): readonly string[] {
   return ["--experimental-permission", "--disable-warning=ExperimentalWarning"];
 }
 
-/** Returns how Node is started so that it reads and writes nothing but what the run is given. */
-export function underPermissions(run: Run, program: NodeProgram, place: RunDirectories): Launch {
-  const { folder, surroundings } = place;
-  const preload = surroundings.isStrange ? [shuffledListings] : [];
+/** Returns the paths that a Node run may read. */
+export function readsOf(program: NodeProgram, place: RunDirectories): readonly string[] {
+  const preload = place.surroundings.isStrange ? [shuffledListings] : [];
   // Node 22.12 aborts when a path is allowed twice.
-  const reads = [...new Set([folder, ...program.reads, peakMemoryModule, ...preload])];
+  return [...new Set([place.folder, ...program.reads, peakMemoryModule, ...preload])];
+}
+
+/**
+ * Returns the cause and the fix if Node's permission model stopped a run for something that declaring an input
+ * cannot allow.
+ */
+export function deniedFeature(stderr: string): string | undefined {
+  if (!stderr.includes("ERR_ACCESS_DENIED")) return undefined;
+  const feature = deniedFeatures.find(([pattern]) => pattern.test(stderr))?.[1];
+  if (feature === undefined) return undefined;
+  return `${feature}, which Node's permission model denies. Start it as \`env node …\` to run it without the permission model.`;
+}
+
+const deniedFeatures = [
+  [/permission: 'ChildProcess'/, "started a child process"],
+  [/permission: 'WorkerThreads'/, "started a worker thread"],
+  [/API is disabled when Permission Model is enabled/, "called a function such as fsync"],
+] as const;
+
+/** Returns the command that starts Node with `node:fs` limited to the run's files. */
+export function underPermissions(run: Run, program: NodeProgram, place: RunDirectories): Command {
+  const { folder, surroundings } = place;
   return {
-    guard: "node",
     file: process.execPath,
     args: [
       ...forShortRuns,
       ...permissionOptions(),
-      ...reads.map((readable) => `--allow-fs-read=${readable}`),
+      ...readsOf(program, place).map((readable) => `--allow-fs-read=${readable}`),
       `--allow-fs-write=${folder}`,
       ...networkOptions(run),
       `--require=${peakMemoryModule}`,
-      ...preload.map((module) => `--import=${module}`),
+      ...(surroundings.isStrange ? [`--import=${pathToFileURL(shuffledListings)}`] : []),
       ...(program.module === undefined ? [] : [program.module]),
       ...run.command.slice(1),
     ],

@@ -15,9 +15,6 @@ export type NodeProgram = {
 
 export type Executable = { readonly kind: "executable"; readonly file: string };
 
-/** What keeps a process from files and networks that its row does not declare. */
-export type Guard = "node" | "bubblewrap" | "folder";
-
 /**
  * Finds what a row's command names: Node, a file among the run's own (a name with a slash), or an
  * executable on the search path. Returns undefined when this machine has none.

@@ -78,8 +78,8 @@ describe("where the system has bubblewrap", () => {
   test.skipIf(!hasBubblewrap())("a file that no material declares is not there", async () => {
     const secret = path.join(folder, "secret.txt");
     writeFileSync(secret, "secret");
-    const { exitCode, stdout, guard } = await executed(runOf(["cat", secret]));
-    expect([exitCode, stdout.toString(), guard]).toEqual([1, "", "bubblewrap"]);
+    const { exitCode, stdout, sandbox } = await executed(runOf(["cat", secret]));
+    expect([exitCode, stdout.toString(), sandbox]).toEqual([1, "", "bubblewrap"]);
   });
 
   test.skipIf(!hasBubblewrap())("nothing is written outside the run's folder", async () => {

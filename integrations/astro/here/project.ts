@@ -2,6 +2,11 @@ import { existsSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { settings } from "virtual:receipts/settings";
 import { type WithheldInputs, withheldInputs } from "receipts/privacy/withheld-inputs.ts";
+import {
+  decodeSandboxes,
+  type Sandbox,
+  sandboxesName,
+} from "@receipts/formats/engine/sandboxes.ts";
 import type { ReadBytes } from "../reading/results.ts";
 import { namedRun, runsReader, type ShownRun } from "../reading/runs.ts";
 
@@ -20,6 +25,11 @@ export const shownRuns = runsReader((name) => {
   const bytes = readBytes(name);
   return bytes === undefined ? undefined : new TextDecoder().decode(bytes);
 });
+
+/** Returns the sandbox in which a run was executed; undefined if it was not executed. */
+export function sandboxOf(id: string): Sandbox | undefined {
+  return decodeSandboxes(new TextDecoder().decode(readBytes(`artifacts/${sandboxesName}`))).get(id);
+}
 
 /** Returns the run called `id`. Stops the build where there is none. */
 export function runNamed(id: string, where?: string): ShownRun {

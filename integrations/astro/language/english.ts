@@ -21,6 +21,14 @@ export const english = {
   inFolder: "in the directory {folder}",
   exit: "exits with code {status}",
   needs: "Requires",
+  sandbox: "Sandbox",
+  sandboxBoth:
+    "bubblewrap and Node’s permission model. The project and the home directory were hidden, except for the program itself.",
+  sandboxBubblewrap:
+    "bubblewrap. The project and the home directory were hidden, except for installed tools. System files were readable.",
+  sandboxNode:
+    "Node’s permission model only. It limits file access through node:fs, but not through node:sqlite.",
+  sandboxNone: "None. The command could read any file by its absolute path, and use the network.",
   outputs: "Outputs",
   inputs: "Inputs",
   inputsHelp: "The command ran in a directory that contained only these files.",

@@ -24,6 +24,15 @@ export const japanese: Words = {
   inFolder: "フォルダー {folder} で",
   exit: "終了コードは {status}",
   needs: "必要なもの",
+  sandbox: "サンドボックス",
+  sandboxBoth:
+    "bubblewrapとNodeのパーミッションモデル。プロジェクトとホームディレクトリは、プログラム本体を除いて見えない状態でした。",
+  sandboxBubblewrap:
+    "bubblewrap。プロジェクトとホームディレクトリは、インストール済みのツールを除いて見えない状態でした。システムのファイルは読み取れました。",
+  sandboxNode:
+    "Nodeのパーミッションモデルのみ。node:fsによるファイルアクセスは制限されますが、node:sqliteは制限されません。",
+  sandboxNone:
+    "なし。コマンドは絶対パスで任意のファイルを読み取れ、ネットワークも使える状態でした。",
   outputs: "書き出したもの",
   inputs: "読み込んだもの",
   inputsHelp: "次のファイルだけを置いた空のフォルダーで実行しました。",

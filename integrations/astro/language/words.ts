@@ -1,3 +1,4 @@
+import type { Sandbox } from "@receipts/formats/engine/sandboxes.ts";
 import { english, type Words } from "./english.ts";
 import { japanese } from "./japanese.ts";
 
@@ -8,6 +9,14 @@ export const builtInWords: Readonly<Record<string, Words>> & { readonly en: Word
   en: english,
   ja: japanese,
 };
+
+/** The message that describes each sandbox. */
+export const sandboxWords = {
+  "bubblewrap+node": "sandboxBoth",
+  bubblewrap: "sandboxBubblewrap",
+  node: "sandboxNode",
+  none: "sandboxNone",
+} as const satisfies Record<Sandbox, keyof Words>;
 
 /** Tells whether a language has each word. */
 export function isComplete(words: Partial<Words>): words is Words {

@@ -1,0 +1,35 @@
+import { z } from "zod";
+import { encodeWith } from "../json/encode-with.ts";
+
+/** `node` is Node's permission model. With `none`, a run has only its temporary directory. */
+export const sandboxSchema = z.enum(["bubblewrap+node", "bubblewrap", "node", "none"]);
+
+/** The sandbox of each executed run. It depends on the machine, so it is not a reproducible file. */
+const sandboxesSchema = z.strictObject({
+  schema: z.literal("receipts.sandboxes/1"),
+  runs: z.array(z.strictObject({ id: z.string(), sandbox: sandboxSchema })),
+});
+
+export type Sandbox = z.infer<typeof sandboxSchema>;
+
+/** The name of the document, beside `rerun.json` and in a shard. */
+export const sandboxesName = "sandboxes.json";
+
+/** Encodes the sandboxes in the order of their run IDs. Leaves out a run whose sandbox is not known. */
+export function encodeSandboxes(
+  sandboxes: Iterable<readonly [string, Sandbox | undefined]>,
+): string {
+  const sorted = [...sandboxes].sort(([left], [right]) => (left < right ? -1 : 1));
+  const runs = sorted.flatMap(([id, sandbox]) => (sandbox === undefined ? [] : [{ id, sandbox }]));
+  return encodeWith(sandboxesSchema, { schema: "receipts.sandboxes/1", runs });
+}
+
+/** Returns the sandboxes by run ID. A missing or damaged document names none, so that nothing is claimed. */
+export function decodeSandboxes(text: string | undefined): ReadonlyMap<string, Sandbox> {
+  try {
+    const { runs } = sandboxesSchema.parse(JSON.parse(text ?? ""));
+    return new Map(runs.map(({ id, sandbox }) => [id, sandbox]));
+  } catch {
+    return new Map();
+  }
+}
