@@ -1,7 +1,6 @@
 import { fileURLToPath } from "node:url";
 import type { AstroIntegration } from "astro";
-import { publishInto, type Rerun, refresh } from "receipts";
-import { artifactsFolder, root } from "receipts/project.ts";
+import { openProject, publishInto, type Rerun, refresh } from "receipts";
 import { develop } from "./integration/development.ts";
 import type { Options } from "./integration/options.ts";
 import { publishedFiles } from "./integration/published-files.ts";
@@ -19,15 +18,20 @@ export default function receipts(options: Options = {}): AstroIntegration {
   const startedOn = new Date();
   let settings: Settings | undefined;
   let rerun: Rerun | undefined;
+  let hasAdapter = false;
+  const publish = async (dir: URL): Promise<string | undefined> => {
+    if (rerun === undefined || settings === undefined) return undefined;
+    const folder = fileURLToPath(new URL(`${settings.path}/`, dir));
+    const { files, bytes } = await publishInto(folder, rerun, { startedOn });
+    return `${files} files, ${Math.ceil(bytes / 1024)} kB in ${folder}`;
+  };
   /** Runs after all other integrations, so that their files exist. */
   const publishing: AstroIntegration = {
     name: "@receipts/astro/publish",
     hooks: {
       "astro:build:done": async ({ dir, logger }) => {
-        if (rerun === undefined || settings === undefined) return;
-        const folder = fileURLToPath(new URL(`${settings.path}/`, dir));
-        const { files, bytes } = await publishInto(folder, rerun, { startedOn });
-        logger.info(`${files} files, ${Math.ceil(bytes / 1024)} kB in ${folder}`);
+        const summary = await publish(dir);
+        if (summary !== undefined) logger.info(summary);
       },
     },
   };
@@ -36,11 +40,11 @@ export default function receipts(options: Options = {}): AstroIntegration {
     hooks: {
       "astro:config:setup": ({ config, injectRoute, updateConfig, logger }) => {
         const made = settingsOf(options, config, {
-          root,
-          artifacts: artifactsFolder,
+          ...openProject(fileURLToPath(config.root)),
           warn: (said) => logger.warn(said),
         });
         settings = made;
+        hasAdapter = config.adapter !== undefined;
         const layout =
           options.layout === undefined
             ? new URL("./layouts/plain.astro", import.meta.url)
@@ -65,7 +69,13 @@ export default function receipts(options: Options = {}): AstroIntegration {
       "astro:build:start": async ({ logger }) => {
         rerun = await refresh({ log: (line) => logger.info(line) });
       },
-      "astro:server:setup": ({ server, logger }) => develop(server, logger),
+      // The Vercel adapter copies the site in an integration of its own, which runs before `publishing`.
+      "astro:build:done": async ({ dir }) => {
+        if (hasAdapter) await publish(dir);
+      },
+      "astro:server:setup": async ({ server, logger }) => {
+        if (settings !== undefined) await develop(server, logger, settings.root);
+      },
     },
   };
 }

@@ -2,6 +2,8 @@ import { execFileSync, spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import {
   cpSync,
+  existsSync,
+  globSync,
   mkdirSync,
   mkdtempSync,
   readFileSync,
@@ -12,10 +14,12 @@ import {
 import { tmpdir } from "node:os";
 import path from "node:path";
 import semver from "semver";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
+import { hasBubblewrap } from "../../engine/runs/starting/bubblewrap.ts";
 import { astroPackage } from "../../scripts/pack/astro-package.ts";
 import { enginePackage } from "../../scripts/pack/engine-package.ts";
 import { inRoot } from "../../scripts/paths.ts";
+import { openBrowser } from "../site/support/browser.ts";
 
 // The example, in a folder outside of the repository, with the engine and the integration from their packages.
 
@@ -55,17 +59,86 @@ test("has each package that the integration asks to stand beside", () => {
   expect(met).toEqual(asked);
 });
 
-function build() {
+function build(cwd = folder, ...args: readonly string[]) {
   const bin = installed("astro/bin/astro.mjs");
   // Of the test runner's own variables, Astro would take some for its own.
   const { PATH, HOME, NODE_COMPILE_CACHE } = process.env;
   const env = { PATH, HOME, NODE_COMPILE_CACHE, ASTRO_TELEMETRY_DISABLED: "1" };
-  const options = { cwd: folder, encoding: "utf8", env } as const;
-  const { status, stdout, stderr } = spawnSync(process.execPath, [bin, "build"], options);
+  const options = { cwd, encoding: "utf8", env } as const;
+  const { status, stdout, stderr } = spawnSync(process.execPath, [bin, "build", ...args], options);
   return { status, said: `${stdout}${stderr}` };
 }
 
 const built = (name: string) => readFileSync(path.join(folder, "dist", name));
+
+// Like @astrojs/vercel, this adapter copies the site in an integration that it appends.
+const variedConfig = `import { cpSync } from "node:fs";
+import example from "./astro.config.mjs";
+const copy = { "astro:build:done": ({ dir }) => cpSync(dir, new URL("./deployed", import.meta.url), { recursive: true }) };
+const hooks = {
+  "astro:config:setup": ({ updateConfig }) => void updateConfig({ integrations: [{ name: "copy", hooks: copy }] }),
+  "astro:config:done": ({ setAdapter }) =>
+    setAdapter({ name: "adapter", adapterFeatures: { buildOutput: "static" }, supportedAstroFeatures: { staticOutput: "stable" } }),
+};
+export default { ...example, base: "/docs", build: { format: "preserve" }, adapter: { name: "adapter", hooks } };`;
+
+const captions = `---
+layout: ../layouts/page.astro
+---
+import { Picture, Table } from "@receipts/astro/components";
+
+<Picture run="pendulum/gravity" alt="A plot"><em>Six lengths</em></Picture>
+
+<Table run="pendulum/gravity"><em>All values</em></Table>
+`;
+
+describe("a site built with --root, a copying adapter, base and the format preserve", () => {
+  const deployed = (name: string) => path.join(folder, "deployed", name);
+  beforeAll(() => {
+    writeFileSync(path.join(folder, "varied.config.mjs"), variedConfig);
+    const page = path.join(folder, "src/pages/captions.mdx");
+    writeFileSync(page, captions);
+    const { status, said } = build(tmpdir(), "--root", folder, "--config", "varied.config.mjs");
+    rmSync(page);
+    expect(status, said).toBe(0);
+  });
+
+  test("deploys a file for every link, and passes its audit", () => {
+    const links = globSync(deployed("**/*.html")).flatMap((page) =>
+      [...readFileSync(page, "utf8").matchAll(/(?:href|src)="\/docs\/([^"#]*)/g)].map(
+        ([, link = ""]) => link,
+      ),
+    );
+    expect(links).toContain("receipts/runs/pendulum/gravity.html");
+    expect(links.filter((link) => !existsSync(deployed(link)))).toEqual([]);
+    const audit = [deployed("receipts/audit.mjs"), deployed("receipts")];
+    expect(spawnSync(process.execPath, audit).status).toBe(0);
+  });
+
+  test("names the sandbox on the run's page, and in no reproducible file", () => {
+    const page = readFileSync(deployed("receipts/runs/pendulum/gravity.html"), "utf8");
+    expect(page).toContain(`<h2>Sandbox</h2><p>${hasBubblewrap() ? "bubblewrap." : "None."}`);
+    expect(readFileSync(deployed("receipts/SHA256SUMS"), "utf8")).not.toContain("sandbox");
+  });
+
+  test("shows file links below their captions, and pictures on white in dark mode", async () => {
+    const browser = await openBrowser();
+    onTestFinished(() => browser.close());
+    const page = await browser.newPage({ colorScheme: "dark" });
+    await page.route("**/*", (route) =>
+      route.fulfill({
+        path: deployed(new URL(route.request().url()).pathname.slice("/docs".length)),
+      }),
+    );
+    await page.goto("http://site.test/docs/captions.html");
+    expect(await page.locator("figcaption").allInnerTexts()).toEqual([
+      expect.stringMatching(/^Six lengths\n+gravity\.svg /),
+      expect.stringMatching(/^All values\n+by-length\.csv /),
+    ]);
+    const paper = page.locator("img").evaluate((image) => getComputedStyle(image).backgroundColor);
+    expect(await paper).toBe("rgb(255, 255, 255)");
+  });
+});
 
 test("shows what the script wrote, and stops at a result that was not accepted", () => {
   expect(build()).toMatchObject({ status: 0, said: expect.stringContaining("1 run, 1 good") });

@@ -3,7 +3,6 @@ import path from "node:path";
 import { decodeManifest } from "@receipts/formats/engine/manifest.ts";
 import type { AstroIntegrationLogger } from "astro";
 import { refresh } from "receipts";
-import { root } from "receipts/project.ts";
 import type { ViteDevServer } from "vite";
 
 /** Editors write a file in several steps; what comes within this time counts as one change. */
@@ -16,8 +15,9 @@ const settleMilliseconds = 150;
 export async function develop(
   server: ViteDevServer,
   logger: AstroIntegrationLogger,
+  root: string,
 ): Promise<void> {
-  let files = watched(server);
+  let files = watched(server, root);
   let timer: NodeJS.Timeout | undefined;
   let isBusy = false;
   let isAsked = false;
@@ -29,7 +29,7 @@ export async function develop(
     while (isAsked) {
       isAsked = false;
       await rerun(logger);
-      files = watched(server);
+      files = watched(server, root);
       server.ws.send({ type: "full-reload" });
     }
     isBusy = false;
@@ -52,15 +52,15 @@ async function rerun(logger: AstroIntegrationLogger): Promise<void> {
 }
 
 /** Has the server watch the manifest and all that runs read; returns these files. */
-function watched(server: ViteDevServer): ReadonlySet<string> {
-  const names = ["deploy-manifest.json", ...materials()];
+function watched(server: ViteDevServer, root: string): ReadonlySet<string> {
+  const names = ["deploy-manifest.json", ...materials(root)];
   const files = new Set(names.map((name) => path.join(root, name)));
   server.watcher.add([...files]);
   return files;
 }
 
 /** Returns the inputs of all runs, or none if the manifest is unreadable. The rerun reports that error. */
-function materials(): readonly string[] {
+function materials(root: string): readonly string[] {
   try {
     const text = readFileSync(path.join(root, "deploy-manifest.json"), "utf8");
     return decodeManifest(text).runs.flatMap((run) => run.materials.map(({ name }) => name));

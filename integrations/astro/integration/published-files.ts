@@ -7,15 +7,18 @@ import type { Settings } from "./settings.ts";
 
 /** Serves the declared results and sources during development, at the addresses of a built site. */
 export function publishedFiles({ root, artifacts, base, path: folder }: Settings): Plugin {
-  const start = `${base}${folder}/`;
+  // Astro removes `base` from the URL before this middleware sees it; without that step it is still there.
+  const starts = [`/${folder}/`, `${base}${folder}/`];
   return {
     name: "receipts-published-files",
     configureServer({ middlewares }) {
       middlewares.use((request, response, next) => {
         const [address = ""] = (request.url ?? "").split(/[?#]/);
-        const file = address.startsWith(start)
-          ? declaredFile(root, artifacts, decoded(address.slice(start.length)))
-          : undefined;
+        const [file] = starts
+          .filter((start) => address.startsWith(start))
+          .flatMap(
+            (start) => declaredFile(root, artifacts, decoded(address.slice(start.length))) ?? [],
+          );
         if (file === undefined || !existsSync(path.join(root, file.path))) return next();
         response.setHeader("content-type", file.type);
         if (file.path === "deploy-manifest.json") {

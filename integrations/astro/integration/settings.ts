@@ -58,7 +58,7 @@ export function settingsOf(
 }
 
 function pageEnd({ build, trailingSlash }: Pick<AstroConfig, "build" | "trailingSlash">): string {
-  if (build.format === "file") return ".html";
+  if (build.format === "file" || build.format === "preserve") return ".html";
   return trailingSlash === "never" ? "" : "/";
 }
 

@@ -1,0 +1,33 @@
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import os from "node:os";
+import path from "node:path";
+import type { AstroConfig } from "astro";
+import { createServer } from "vite";
+import { expect, onTestFinished, test } from "vitest";
+import { publishedFiles } from "./published-files.ts";
+import { settingsOf } from "./settings.ts";
+
+// Astro's own middleware removes `base` from the URL, so the plugin sees it in either form.
+test.for(["/docs", "/receipts"])(
+  "the dev server answers a published file's URL with and without the base %s",
+  async (base) => {
+    const root = mkdtempSync(path.join(os.tmpdir(), "receipts-dev-"));
+    onTestFinished(() => rmSync(root, { recursive: true, force: true }));
+    writeFileSync(path.join(root, "deploy-manifest.json"), "the manifest");
+    const config = { base, build: { format: "directory" }, trailingSlash: "ignore" } as AstroConfig;
+    const settings = settingsOf({}, config, { root, artifacts: "artifacts", warn: expect.fail });
+    const server = await createServer({
+      root,
+      configFile: false,
+      logLevel: "silent",
+      plugins: [publishedFiles(settings)],
+      server: { host: "127.0.0.1", port: 0, watch: null, ws: false },
+    });
+    onTestFinished(() => server.close());
+    const [origin] = (await server.listen()).resolvedUrls?.local ?? [];
+    for (const prefix of ["", base]) {
+      const response = await fetch(new URL(`${prefix}/receipts/deploy-manifest.json`, origin));
+      expect(await response.text()).toBe("the manifest");
+    }
+  },
+);
