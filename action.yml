@@ -7,6 +7,9 @@ inputs:
   token:
     description: The token used to post the comment. If empty, the comment is only written to the file in the `comment` output.
     default: ${{ github.token }}
+  allow-unavailable:
+    description: If `true`, a run that the runner cannot execute, such as one with a missing tool, does not fail the job.
+    default: "false"
 outputs:
   comment:
     description: The path of the file that contains the comment.
@@ -22,8 +25,12 @@ runs:
   steps:
     - id: results
       # Runs the version that your lock file installed. Nothing is downloaded.
-      run: npx --no -- receipts pull-request
+      run: |
+        flags=()
+        if [ "$ALLOW_UNAVAILABLE" = true ]; then flags=(--allow-unavailable); fi
+        npx --no -- receipts pull-request "${flags[@]}"
       shell: bash
       working-directory: ${{ inputs.folder }}
       env:
+        ALLOW_UNAVAILABLE: ${{ inputs.allow-unavailable }}
         GITHUB_TOKEN: ${{ inputs.token }}

@@ -119,6 +119,24 @@ runs' markers from your Markdown files yourself.`,
   run: async ({ ids }) => (await import("./commands/remove.ts")).remove(ids),
 });
 
+const list = command({
+  name: "list",
+  about: "list the runs and their commands",
+  flags: format,
+  run: async ({ format: as }) => (await import("./commands/list.ts")).list({ json: as === "json" }),
+});
+
+const status = command({
+  name: "status",
+  about: "show which runs are stale and why, without executing them",
+  notes: `
+Exit codes: 0 no run is known to be stale; 1 a run is stale; 2 the command could
+not run. Use \`rerun\` to verify results and the figures in Markdown files.`,
+  flags: format,
+  run: async ({ format: as }) =>
+    (await import("./commands/status.ts")).status({ json: as === "json" }),
+});
+
 const dev = command({
   name: "dev",
   about: "watch the inputs and rerun the commands that read a changed file",
@@ -182,5 +200,5 @@ export const receipts: Program = {
   notes: `
 Exit codes: 0 success; 1 a result differs from the accepted one, or an audit
 found a problem; 2 the command could not run.`,
-  commands: [init, add, remove, rerun, accept, dev, publish, audit, pullRequest],
+  commands: [init, add, remove, list, status, rerun, accept, dev, publish, audit, pullRequest],
 };

@@ -1,10 +1,18 @@
+import { say } from "@receipts/command-line/terminal.ts";
 import { CannotRun } from "@receipts/command-line/world.ts";
+import { resolveManifest } from "../merging/resolve-manifest.ts";
+import { acceptedFolder, manifestPath } from "../project.ts";
 import { providedByProject } from "../runs/provided-by-project.ts";
 import { accept, isWorkflow } from "./accept.ts";
 import { projectManifest } from "./project-manifest.ts";
 
 /** Accepts the current results of a project's runs, and returns the exit status. */
 export async function acceptProject(ids: readonly string[], previewOnly: boolean): Promise<number> {
+  if (!previewOnly && !isWorkflow(process.env) && (await resolveManifest())) {
+    say(
+      `Merged the runs of both branches in ${manifestPath}. After accepting, run: git add ${manifestPath} ${acceptedFolder}`,
+    );
+  }
   await projectManifest();
   if (isWorkflow(process.env)) {
     throw new CannotRun(

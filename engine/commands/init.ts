@@ -4,6 +4,7 @@ import path from "node:path";
 import { say } from "@receipts/command-line/terminal.ts";
 import { CannotRun } from "@receipts/command-line/world.ts";
 import { encodeManifest } from "@receipts/formats/engine/manifest.ts";
+import { keepLineEndings } from "../adding/git-attributes.ts";
 import { manifestPath, workFolder } from "../project.ts";
 
 const next = `
@@ -33,6 +34,7 @@ export async function init(): Promise<number> {
     await appendFile(ignored, `${start}${lines.join("\n")}\n`);
     say(`${before === "" ? "created " : "updated "} .gitignore`);
   }
+  for (const line of keepLineEndings(here)) say(line);
   say(next);
   return 0;
 }

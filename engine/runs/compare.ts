@@ -101,8 +101,9 @@ export function changedInputs(
   materials: ReadonlyMap<string, Buffer>,
 ): readonly Finding[] {
   const read = run.materials.map(({ name }) => ({ name, digest: digestOf(materials.get(name)) }));
+  const accepted = new Map(run.materials.map(({ name, digest }) => [name, digest?.sha256]));
   return changed("material", run.materials, read).map((each) => {
-    const change = lineEndingChange(materials.get(each.name), each.accepted);
+    const change = lineEndingChange(materials.get(each.name), accepted.get(each.name));
     return change === undefined ? each : { ...each, message: `${change}. ${lineEndingFix}` };
   });
 }

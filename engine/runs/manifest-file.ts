@@ -1,6 +1,7 @@
 import { readFile } from "node:fs/promises";
 import type { Manifest, Run } from "@receipts/formats/engine/manifest.ts";
 import { decodeManifest } from "@receipts/formats/engine/manifest.ts";
+import { conflictLine } from "../merging/conflict-markers.ts";
 import { inRoot, manifestPath } from "../project.ts";
 import { UnusableFile } from "./unusable-file.ts";
 
@@ -12,16 +13,21 @@ export class UnreadableManifest extends UnusableFile {}
 
 /** Reads the manifest. Throws `UnreadableManifest`. */
 export async function readManifest(): Promise<ManifestFile> {
+  let text = "";
   try {
-    const text = await readFile(inRoot(manifestPath), "utf8");
+    text = await readFile(inRoot(manifestPath), "utf8");
     return { text, manifest: decodeManifest(text) };
   } catch (error) {
-    throw new UnreadableManifest(`${manifestPath}: ${describe(error)}`, { cause: error });
+    throw new UnreadableManifest(describe(error, text), { cause: error });
   }
 }
 
-function describe(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
+function describe(error: unknown, text: string): string {
+  const line = conflictLine(text);
+  if (line !== undefined) {
+    return `${manifestPath}:${line}: unresolved merge conflict. Run \`npx --no -- receipts accept\` to merge the runs of both branches.`;
+  }
+  return `${manifestPath}: ${error instanceof Error ? error.message : String(error)}`;
 }
 
 /** Returns the line of the manifest that names a row's file. */

@@ -1,4 +1,6 @@
+import path from "node:path";
 import type { Finding } from "@receipts/formats/engine/rerun-report.ts";
+import { projectInRepository } from "../workflow/git.ts";
 import { isAboutLineEndings, type Judged } from "./compare.ts";
 import { htmlText } from "./html-text.ts";
 import { toolChanges } from "./tools.ts";
@@ -75,10 +77,15 @@ export function explanation({ row, verdict, findings }: Judged): string {
   return lines.join("\n");
 }
 
+/** Returns a finding as one sentence, such as `input a.csv differs from the accepted version`. */
+export function findingText({ part, name, message }: Finding): string {
+  return `${partNames[part]} ${name} ${message}`;
+}
+
 function findingLines(finding: Finding): readonly string[] {
-  const { part, name, message, source, differences, differing, accepted, actual } = finding;
+  const { source, differences, differing, accepted, actual } = finding;
   const at = source === undefined ? "" : `${source.path}:${source.line}: `;
-  const lines = [`  ${at}${partNames[part]} ${name} ${message}`];
+  const lines = [`  ${at}${findingText(finding)}`];
   if (accepted !== undefined || actual !== undefined) {
     lines.push(
       `    accepted sha256 ${accepted ?? "none"}`,
@@ -105,12 +112,13 @@ export async function reportToWorkflow(judged: readonly Judged[]): Promise<void>
   const annotations = troubled.flatMap(({ row, findings }) =>
     findings.map((finding) => ({ row, finding })),
   );
+  const folder = annotations.length === 0 ? "." : projectInRepository();
   for (const { row, finding } of annotations.slice(0, annotationsMax)) {
     core.error(findingLines(finding).join("\n"), {
       title: `${row.id}: ${partNames[finding.part]} ${finding.name}`,
       ...(finding.source === undefined
         ? {}
-        : { file: finding.source.path, startLine: finding.source.line }),
+        : { file: path.posix.join(folder, finding.source.path), startLine: finding.source.line }),
     });
   }
   if (annotations.length > annotationsMax) {

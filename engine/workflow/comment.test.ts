@@ -1,8 +1,10 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import path from "node:path";
-import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { commentMax, mark, Refused, whyRefused, writeComment } from "./comment.ts";
+import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
+import { commentMax, markOf, Refused, whyRefused, writeComment } from "./comment.ts";
 import type { Comment, Failure, State } from "./mock-github.testing.ts";
+
+const mark = markOf(".");
 
 let github: ChildProcess;
 let api = "";
@@ -24,10 +26,12 @@ async function ended(): Promise<State> {
   return (await fetch(`${api}/mock/state`)).json();
 }
 
-function write(text: string, { token = "writes", isNeeded = true } = {}) {
-  const place = { api, token, repository: "nobody/site", pullRequest: 7 };
-  return writeComment(place, `${mark}\n${text}`, { isNeeded });
+function write(text: string, { token = "writes", isNeeded = true, folder = "." } = {}) {
+  const place = { api, token, repository: "nobody/site", pullRequest: 7, folder };
+  return writeComment(place, `${markOf(folder)}\n${text}`, { isNeeded, pause });
 }
+
+const pause = vi.fn(async (_milliseconds: number) => undefined);
 
 /** Comments of others, the first of which has our mark. */
 function others(count: number): readonly Comment[] {
@@ -72,6 +76,32 @@ test.for([
   },
 );
 
+test("each project of a repository has its own comment, and the first one takes over the former mark", async () => {
+  const body = "<!-- receipts: results of this pull request -->\nold";
+  const bot = { user: { login: "a[bot]", type: "Bot" }, author_association: "NONE" };
+  await begin({ comments: [{ id: 1, body, ...bot }] });
+  const folders = ["one", ".", "one/two", "a --> b"];
+  for (const push of ["first", "second"]) {
+    for (const folder of folders) await write(push, { folder });
+  }
+  const bodies = (await ended()).comments.map((each) => each.body);
+  expect(bodies).toEqual(folders.map((folder) => `${markOf(folder)}\nsecond`));
+  expect(markOf("a --> b").split("-->")).toHaveLength(2);
+});
+
+const secondaryLimit: Failure = {
+  verb: "GET",
+  status: 403,
+  message: "You have exceeded a secondary rate limit.",
+};
+
+test("a secondary rate limit without retry-after is retried after a minute", async () => {
+  await begin({ failures: [secondaryLimit] });
+  pause.mockClear();
+  expect(await write("one")).toBe("written");
+  expect(pause.mock.calls).toEqual([[60_000]]);
+});
+
 const soon = { "retry-after": "0" };
 
 test.for<[name: string, failures: readonly Failure[]]>([
@@ -109,6 +139,18 @@ describe("a comment is refused", () => {
       failures: [{ verb: "GET", status: 403, headers: { "x-ratelimit-remaining": "0" } }],
     });
     expect((await refusal(write("one"))).message).toContain("reached its rate limit");
+  });
+
+  test.for([
+    ["a lasting secondary rate limit", secondaryLimit],
+    [
+      "the hourly rate limit",
+      { verb: "GET", status: 403, headers: { "x-ratelimit-remaining": "0" } },
+    ],
+  ] as const)("by %s, without blaming permissions", async ([, failure]) => {
+    await begin({ failures: Array.from({ length: 9 }, () => failure) });
+    const origin = { isFromFork: false, isDependabot: false };
+    expect(whyRefused(await refusal(write("one")), origin)).toMatch(/^GET .*rate limit/);
   });
 
   test("when it is longer than GitHub takes", async () => {

@@ -1,9 +1,16 @@
+import type { IncomingHttpHeaders } from "node:http";
 import { setTimeout as wait } from "node:timers/promises";
 import { HttpClient } from "@actions/http-client";
 import * as z from "zod";
+import { parsedJson } from "../runs/differences.ts";
 
-/** The invisible first line of our comment, by which the next push finds it. */
-export const mark = "<!-- receipts: results of this pull request -->";
+/** Returns the invisible first line of a project's comment, by which the next push finds it. */
+export function markOf(folder: string): string {
+  return `<!-- receipts: results of ${encodeURI(folder)} in this pull request -->`;
+}
+
+/** The mark of earlier releases, which names no project. A project without its own comment takes this one over. */
+const formerMark = "<!-- receipts: results of this pull request -->";
 
 /** GitHub refuses a comment of more characters. */
 export const commentMax = 65_536;
@@ -22,6 +29,8 @@ export type CommentPlace = {
   /** Such as `owner/name`. */
   readonly repository: string;
   readonly pullRequest: number;
+  /** The project directory, relative to the repository root. Each project has its own comment. */
+  readonly folder: string;
 };
 
 /** A request to GitHub failed with this HTTP status. */
@@ -41,7 +50,10 @@ export class Refused extends Error {
 export async function writeComment(
   place: CommentPlace,
   body: string,
-  { isNeeded }: { readonly isNeeded: boolean },
+  {
+    isNeeded,
+    pause = wait,
+  }: { readonly isNeeded: boolean; readonly pause?: (milliseconds: number) => Promise<unknown> },
 ): Promise<"written" | "not needed"> {
   for (let tries = 1; ; tries += 1) {
     try {
@@ -54,7 +66,7 @@ export async function writeComment(
     } catch (error) {
       const seconds = error instanceof Retryable ? error.seconds * tries : Number.POSITIVE_INFINITY;
       if (tries === triesMax || seconds > waitSeconds.longest) throw error;
-      await wait(seconds * 1000);
+      await pause(seconds * 1000);
     }
   }
 }
@@ -64,7 +76,7 @@ export function whyRefused(
   { status, message }: Refused,
   { isFromFork, isDependabot }: { readonly isFromFork: boolean; readonly isDependabot: boolean },
 ): string {
-  if (status !== 403 && status !== 404) return message;
+  if ((status !== 403 && status !== 404) || /rate limit/i.test(message)) return message;
   if (isFromFork) return "GitHub gives pull requests from forks a read-only token.";
   if (isDependabot) return "GitHub gives workflows started by Dependabot a read-only token.";
   return `The job needs \`permissions: pull-requests: write\`. ${message}`;
@@ -84,18 +96,23 @@ const insiders = new Set(["OWNER", "MEMBER", "COLLABORATOR"]);
 
 async function ownComment(place: CommentPlace): Promise<number | undefined> {
   const { repository, pullRequest } = place;
+  let former: number | undefined;
   for (let page = 1; ; page += 1) {
     const query = `per_page=${pageSize}&page=${page}`;
     const path = `repos/${repository}/issues/${pullRequest}/comments?${query}`;
     const { value, isLast } = await ask(place, "GET", path);
-    const own = commentsSchema
-      .parse(value)
-      .find(
+    const comments = commentsSchema.safeParse(value).data;
+    if (comments === undefined)
+      throw new Refused(0, `GET ${path}: the response is not a list of comments`);
+    const marked = (mark: string) =>
+      comments.find(
         ({ body, user, author_association }) =>
           body?.startsWith(mark) === true &&
           (user?.type === "Bot" || insiders.has(author_association)),
-      );
-    if (own !== undefined || isLast) return own?.id;
+      )?.id;
+    const own = marked(markOf(place.folder));
+    former ??= marked(formerMark);
+    if (own !== undefined || isLast) return own ?? former;
   }
 }
 
@@ -133,16 +150,26 @@ async function ask(
   const { statusCode: status = 0, headers } = message;
   if (status >= 200 && status < 300) {
     const isLast = !/rel="next"/.test(String(headers["link"] ?? ""));
-    return { value: JSON.parse(answer), isLast };
+    return { value: parsedJson(answer), isLast };
   }
   const said = `${verb} ${path.replace(/\?.*/, "")}: ${status} ${reasonIn(answer)}`;
-  const limited = headers["retry-after"] ?? (status === 429 ? waitSeconds.limited : undefined);
-  if (limited !== undefined) throw new Retryable(status, said, Number(limited));
-  if (headers["x-ratelimit-remaining"] === "0" && status === 403) {
-    throw new Refused(status, `${said}; this token has reached its rate limit`);
+  throw refusalOf(status, said, headers);
+}
+
+/** Follows the order of GitHub's "Rate limits for the REST API": `retry-after`, the hourly limit, a secondary limit. */
+function refusalOf(status: number, said: string, headers: IncomingHttpHeaders): Refused {
+  const seconds = Number(headers["retry-after"]);
+  if (seconds >= 0) return new Retryable(status, said, seconds);
+  if (headers["x-ratelimit-remaining"] === "0" && (status === 403 || status === 429)) {
+    return new Refused(status, `${said}; this token has reached its rate limit`);
   }
-  if (status >= 500) throw new Retryable(status, said, waitSeconds.failed);
-  throw new Refused(status, said);
+  // Only the message distinguishes a secondary limit from a missing permission.
+  if (status === 429 || (status === 403 && /rate limit/i.test(said))) {
+    return new Retryable(status, said, waitSeconds.limited);
+  }
+  return status >= 500
+    ? new Retryable(status, said, waitSeconds.failed)
+    : new Refused(status, said);
 }
 
 function reasonIn(answer: string): string {

@@ -1,4 +1,6 @@
 import { readFileSync } from "node:fs";
+import { CannotRun } from "@receipts/command-line/world.ts";
+import { parseWith } from "@receipts/formats/json/schema-problems.ts";
 import * as z from "zod";
 
 const commit = z.string().regex(/^[0-9a-f]{40,64}$/);
@@ -32,7 +34,7 @@ type Environment = Readonly<Record<string, string | undefined>>;
 export function pullRequestOf(environment: Environment): PullRequest | undefined {
   const file = environment["GITHUB_EVENT_PATH"];
   if (environment["GITHUB_EVENT_NAME"] !== "pull_request" || file === undefined) return undefined;
-  const { pull_request } = eventSchema.parse(JSON.parse(readFileSync(file, "utf8")));
+  const { pull_request } = readEvent(file);
   const { number, head, base } = pull_request;
   return {
     number,
@@ -40,4 +42,13 @@ export function pullRequestOf(environment: Environment): PullRequest | undefined
     baseBranch: base.ref,
     isFromFork: head.repo?.full_name !== environment["GITHUB_REPOSITORY"],
   };
+}
+
+function readEvent(file: string): z.infer<typeof eventSchema> {
+  try {
+    return parseWith(eventSchema, JSON.parse(readFileSync(file, "utf8")));
+  } catch (error) {
+    const reason = error instanceof Error ? error.message : String(error);
+    throw new CannotRun(`${file} (GITHUB_EVENT_PATH) is not a pull request event: ${reason}`);
+  }
 }

@@ -1,4 +1,5 @@
 import { execFileSync } from "node:child_process";
+import path from "node:path";
 import { root } from "../project.ts";
 
 /** A file larger than this is compared by its digest alone. */
@@ -12,6 +13,20 @@ export function git(...args: readonly string[]): Buffer {
     maxBuffer: fileBytesMax,
     env: { ...process.env, LC_ALL: "C", GIT_TERMINAL_PROMPT: "0" },
   });
+}
+
+/** Returns the project directory relative to the repository root, or `.`. GitHub expects paths from that root. */
+export function projectInRepository(): string {
+  try {
+    return (
+      git("rev-parse", "--show-prefix")
+        .toString()
+        .replace(/\/?\n$/, "") || "."
+    );
+  } catch {
+    // A checkout without git, or one that git distrusts, as in a container job.
+    return path.relative(process.env["GITHUB_WORKSPACE"] || root, root) || ".";
+  }
 }
 
 /** Returns a file of a commit by its path in the project; undefined when the commit lacks it. */

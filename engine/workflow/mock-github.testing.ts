@@ -9,6 +9,7 @@ export type Failure = {
   readonly verb: string;
   readonly status: number;
   readonly headers?: Readonly<Record<string, string>>;
+  readonly message?: string;
   readonly after?: boolean;
 };
 
@@ -61,7 +62,7 @@ function replyTo(url: URL, { verb, body, token }: Asked): Reply {
   if (failure?.verb === verb) {
     state = { ...state, failures: others };
     if (failure.after === true) written(verb, url.pathname, body);
-    return [failure.status, { message: "Not now" }, failure.headers ?? {}];
+    return [failure.status, { message: failure.message ?? "Not now" }, failure.headers ?? {}];
   }
   if (token !== "Bearer writes" && token !== "Bearer reads") {
     return [401, { message: "Bad credentials" }];

@@ -10,8 +10,9 @@ import { withoutErrorOutput } from "../privacy/error-output.ts";
 import { earlierReport } from "../runs/rerun-all.ts";
 import { acceptedChanges } from "./accepted-changes.ts";
 import { baseCommitOf } from "./base-commit.ts";
-import { commentMax, mark, Refused, whyRefused, writeComment } from "./comment.ts";
+import { commentMax, markOf, Refused, whyRefused, writeComment } from "./comment.ts";
 import { type PullRequest, pullRequestOf } from "./event.ts";
+import { projectInRepository } from "./git.ts";
 import { isWorthAComment, type Results, resultsText } from "./text.ts";
 
 /** GitHub drops the summary of a step that is larger. */
@@ -51,26 +52,32 @@ export async function pullRequest({
 
 async function resultsOf(event: PullRequest): Promise<Results> {
   const manifest = await projectManifest();
-  const runs = withoutErrorOutput(await earlierReport(), manifest);
+  const known = {
+    commit: event.headCommit,
+    folder: projectInRepository(),
+    runs: withoutErrorOutput(await earlierReport(), manifest),
+  };
   try {
     const changes = acceptedChanges(baseCommitOf(event), manifest);
-    return { commit: event.headCommit, runs, changes };
+    return { ...known, changes };
   } catch (error) {
     const reason = error instanceof Error ? error.message.trim() : String(error);
     const unknown = `${reason}. Check out with \`fetch-depth: 2\` so that the base commit is available.`;
     core.warning(`Cannot compare with the base commit: ${unknown}`);
-    return { commit: event.headCommit, runs, changes: { unknown } };
+    return { ...known, changes: { unknown } };
   }
 }
 
 async function show(results: Results, event: PullRequest, environment: Environment): Promise<void> {
   await writeSummary(results, environment["GITHUB_STEP_SUMMARY"]);
-  const [server, repository, run, folder] = [
+  const [server, repository, run, temporary] = [
     "GITHUB_SERVER_URL",
     "GITHUB_REPOSITORY",
     "GITHUB_RUN_ID",
     "RUNNER_TEMP",
   ].map((name) => environment[name] ?? "");
+  const { folder } = results;
+  const mark = markOf(folder);
   const text = resultsText(results, {
     max: commentMax - mark.length - 1,
     lengthOf: (part) => part.length,
@@ -79,10 +86,11 @@ async function show(results: Results, event: PullRequest, environment: Environme
   const comment = `${mark}\n${text}`;
   const isNeeded = isWorthAComment(results);
   // Lets a separate job post the comment, one that runs no code of the pull request.
-  const file = path.join(
-    folder || mkdtempSync(path.join(os.tmpdir(), "receipts-")),
-    "receipts-comment.md",
-  );
+  const base = temporary || os.tmpdir();
+  // One job may check several projects.
+  const directory =
+    folder === "." && temporary ? base : mkdtempSync(path.join(base, "receipts-comment-"));
+  const file = path.join(directory, "receipts-comment.md");
   writeFileSync(file, comment);
   core.setOutput("comment", file);
   core.setOutput("needed", String(isNeeded));
@@ -91,7 +99,7 @@ async function show(results: Results, event: PullRequest, environment: Environme
     say(`No token was given, so the comment is only in ${file}.`);
     return;
   }
-  const place = { api, token, repository: repository ?? "", pullRequest: event.number };
+  const place = { api, token, repository: repository ?? "", pullRequest: event.number, folder };
   try {
     const done = await writeComment(place, comment, { isNeeded });
     say(`Comment on pull request ${event.number}: ${done}.`);

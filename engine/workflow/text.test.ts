@@ -31,7 +31,7 @@ test.for([
     const wide = "あ".repeat(at * 20);
     return changeOf(at, [`${wide}\n`, `${wide}!\n`]);
   });
-  const results: Results = { commit: "c".repeat(40), runs: [], changes };
+  const results: Results = { commit: "c".repeat(40), folder: ".", runs: [], changes };
   const whole = resultsText(results, { max: 10 ** 7, lengthOf, more: "" });
   expect(whole).not.toContain("No room");
   for (const max of [3000, 8000, 40_000, lengthOf(whole) - 1]) {
@@ -44,7 +44,7 @@ test.for([
 test("a line that nobody can read, and a picture, take no more room than others", () => {
   const line = changeOf(1, ["x".repeat(10 ** 6), "y".repeat(10 ** 6)]);
   const picture = changeOf(2, ["\0one", "\0two"]);
-  const results: Results = { commit: "c", runs: [], changes: [line, picture] };
+  const results: Results = { commit: "c", folder: ".", runs: [], changes: [line, picture] };
   const text = resultsText(results, { max: 65_536, lengthOf: chars, more: "" });
   expect(text.length).toBeLessThan(2000);
   expect(text).toContain("run-2/out.txt`: ");
@@ -62,6 +62,7 @@ test("what a program names stays text: no fence, table or mention is made of it"
   const text = resultsText(
     {
       commit: "c",
+      folder: ".",
       runs: [{ id: "a/b", verdict: "fail", findings: [{ name: "n", message: "@me\n# x" }] }],
       changes: [both],
     },

@@ -9,6 +9,8 @@ import { code, cut, runMarkdown, text } from "../accepting/markdown.ts";
 export type Results = {
   /** The commit that ran. */
   readonly commit: string;
+  /** The project directory, relative to the repository root. */
+  readonly folder: string;
   readonly runs: readonly {
     readonly id: string;
     readonly verdict: Verdict;
@@ -38,8 +40,9 @@ export function isWorthAComment({ runs, changes }: Results): boolean {
 
 /** Returns the results as Markdown that fits: a run whose changes have no room is named in the last line. */
 export function resultsText(results: Results, { max, lengthOf, more }: Room): string {
-  const { changes } = results;
-  const head = ["## Results", ...ranText(results), changesLine(changes)].join("\n\n");
+  const { changes, folder } = results;
+  const heading = folder === "." ? "## Results" : `## Results in ${code(folder)}`;
+  const head = [heading, ...ranText(results), changesLine(changes)].join("\n\n");
   const runs = "unknown" in changes ? [] : changes;
   const shown: string[] = [head];
   const leftOut: string[] = [];

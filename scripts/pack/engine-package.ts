@@ -12,6 +12,7 @@ export async function enginePackage(): Promise<NpmPackage> {
     readme: [
       "quick-start",
       "markdown",
+      "teams",
       "pull-requests",
       "files",
       "publishing",

@@ -1,9 +1,17 @@
 import { execFileSync, spawn, spawnSync } from "node:child_process";
-import { chmodSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import {
+  chmodSync,
+  cpSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
 import os from "node:os";
 import path from "node:path";
 import { pathToFileURL } from "node:url";
-import { encodeManifest, type Run } from "@receipts/formats/engine/manifest.ts";
+import { decodeManifest, encodeManifest, type Run } from "@receipts/formats/engine/manifest.ts";
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from "vitest";
 import { parse } from "yaml";
 import type { State } from "../../engine/workflow/mock-github.testing.ts";
@@ -75,7 +83,7 @@ while IFS=, read -r name amount; do sum=$((sum + amount)); done < sales.csv
 printf '{\\n  "sum": %s\\n}\\n' "$sum" > sum.json
 `;
 
-/** A project with one run, what npm would install of ours, and three pull requests against `trunk`. */
+/** A project with one run, what npm would install of ours, and pull requests against `trunk`. */
 function makeProject(): void {
   const bin = path.join(project, "node_modules/.bin/receipts");
   const program = path.join(root, "engine/receipts.mjs");
@@ -104,6 +112,22 @@ function makeProject(): void {
   commit("Sales");
   propose("more-tea", () => accepted("tea,5\nrice,1\n"));
   propose("not-accepted", () => write("data/sales.csv", "tea,6\nrice,1\n"));
+  propose("missing-tool", () => {
+    const manifest = decodeManifest(
+      readFileSync(path.join(project, "deploy-manifest.json"), "utf8"),
+    );
+    const runs = manifest.runs.map((each) => ({
+      ...each,
+      tools: [{ name: "no-such-tool", version: "1.0" }],
+    }));
+    write("deploy-manifest.json", encodeManifest({ ...manifest, runs }));
+  });
+  propose("subdirectory", () => {
+    for (const name of ["deploy-manifest.json", "accepted", "data"]) {
+      cpSync(path.join(project, name), path.join(project, "one", name), { recursive: true });
+    }
+    write("one/data/sales.csv", "tea,6\nrice,1\n");
+  });
   propose("words", () => write("README.md", "Nothing else\n"));
 }
 
@@ -129,10 +153,14 @@ type Given = {
   readonly token?: string;
   readonly repository?: string;
   readonly event?: string;
+  readonly inputs?: Readonly<Record<string, string>>;
 };
 
 /** Runs the action for one of the pull requests; gives what the step wrote. */
-function run(name: string, { token = "writes", repository, event = "pull_request" }: Given = {}) {
+function run(
+  name: string,
+  { token = "writes", repository, event = "pull_request", inputs }: Given = {},
+) {
   git("checkout", "--quiet", "--force", `merge-${name}`);
   const files = mkdtempSync(path.join(scratch, "files-"));
   const eventFile = path.join(files, "event.json");
@@ -141,7 +169,7 @@ function run(name: string, { token = "writes", repository, event = "pull_request
   writeFileSync(eventFile, JSON.stringify({ pull_request }));
   const { ok, outputs } = runAction(
     readAction(root),
-    { token },
+    { token, ...inputs },
     {
       folder: project,
       scratch: files,
@@ -197,6 +225,20 @@ test("a result that is not the accepted one fails the job, and log and comment n
   expect((await state()).comments[0]?.body).toMatch(/0 of 1 .*\n\n- \*\*bad\*\* `sales\/sum`: /);
 });
 
+test("a run that the runner cannot execute fails the job, unless allow-unavailable is set", () => {
+  const { ok, log } = run("missing-tool");
+  expect([ok, log]).toEqual([false, expect.stringContaining("sales/sum could not be executed")]);
+  const allowed = run("missing-tool", { inputs: { "allow-unavailable": "true" } });
+  expect(allowed).toMatchObject({ ok: true, outputs: { tally: "1 run, 1 unavailable" } });
+});
+
+test("a project in a subdirectory gets annotation paths from the repository root, and a comment that names it", async () => {
+  const { log } = run("subdirectory", { inputs: { folder: "one" } });
+  expect(log).toContain("file=one/accepted/sales/sum/sum.json,line=2");
+  const [comment] = (await state()).comments;
+  expect(comment?.body).toMatch(/^<!-- receipts: results of one in .*\n## Results in `one`\n/);
+});
+
 test("a fork, whose token may only read, has all in the summary, and the log says why", async () => {
   const { ok, summary, log } = run("more-tea", { token: "reads", repository: "else/site" });
   expect(ok).toBe(true);
@@ -229,10 +271,13 @@ test.skipIf(findActionlint() === undefined)("actionlint accepts the documented w
   expect(lintWorkflows([file])).toEqual({ status: 0, output: "" });
 });
 
-test("the documented workflow has the permissions and history that the action needs", () => {
+test("the documented workflow has the permissions, history, tools and sandbox that the action needs", () => {
   const { permissions, jobs } = parse(documentedWorkflow());
   expect(permissions).toEqual({ contents: "read", "pull-requests": "write" });
   expect(jobs.receipts.steps[0].with).toEqual({ "fetch-depth": 2 });
+  expect(documentedWorkflow()).toMatch(
+    /setup-python[\s\S]*install .*bubblewrap[\s\S]*OWNER\/receipts/,
+  );
 });
 
 describe("the commit to compare with", () => {

@@ -14,7 +14,7 @@ import path from "node:path";
 import { provenanceType, testResultType } from "receipts/publishing/index.ts";
 import { sha256 } from "receipts/runs/index.ts";
 import { afterAll, describe, expect, test } from "vitest";
-import { mark } from "../../engine/workflow/comment.ts";
+import { markOf } from "../../engine/workflow/comment.ts";
 import { actionlintPackage, findActionlint, lintWorkflows } from "../../scripts/actionlint.ts";
 import { dryRun } from "../../scripts/workflow/dry-run.ts";
 import { isWanted, runText } from "../../scripts/workflow/steps.ts";
@@ -404,11 +404,12 @@ describe("the texts of the steps, run as they are committed", () => {
       const [, filter = ""] = /^own='(.*)'$/m.exec(step?.run ?? "") ?? [];
       const comments = [
         { id: 1, body: "Nice", user: { type: "Bot" } },
-        { id: 2, body: `${mark}\nby a stranger`, user: { type: "User" } },
-        { id: 3, body: `${mark}\nours`, user: { type: "Bot" } },
+        { id: 2, body: `${markOf(".")}\nby a stranger`, user: { type: "User" } },
+        { id: 3, body: `${markOf(".")}\nours`, user: { type: "Bot" } },
+        { id: 4, body: "<!-- receipts: results of this pull request -->", user: { type: "Bot" } },
       ];
       const input = JSON.stringify(comments);
-      expect(spawnSync("jq", [filter], { input, encoding: "utf8" }).stdout).toBe("3\n");
+      expect(spawnSync("jq", [filter], { input, encoding: "utf8" }).stdout).toBe("3\n4\n");
     },
   );
 

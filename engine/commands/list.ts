@@ -1,0 +1,26 @@
+import { say } from "@receipts/command-line/terminal.ts";
+import { titleOf } from "@receipts/formats/engine/manifest.ts";
+import { typedCommand } from "../runs/typed-command.ts";
+import { projectManifest } from "./project-manifest.ts";
+
+/** Prints each run's ID and command; as JSON, also its title, inputs, outputs and tools. */
+export async function list({ json }: { readonly json: boolean }): Promise<number> {
+  const { runs } = await projectManifest();
+  if (json) {
+    const entries = runs.map((run) => ({
+      id: run.id,
+      title: titleOf(run),
+      directory: run.directory,
+      command: run.command,
+      inputs: run.materials.map(({ name }) => name),
+      outputs: run.products.map(({ name }) => name),
+      tools: run.tools ?? [],
+    }));
+    say(JSON.stringify({ runs: entries }, null, 2));
+    return 0;
+  }
+  if (runs.length === 0) say("No runs. Add one with `receipts add ID -- COMMAND …`.");
+  const width = Math.max(0, ...runs.map(({ id }) => id.length));
+  for (const run of runs) say(`${run.id.padEnd(width)}  ${typedCommand(run)}`);
+  return 0;
+}

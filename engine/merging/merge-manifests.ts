@@ -1,0 +1,56 @@
+import type { Manifest, Run } from "@receipts/formats/engine/manifest.ts";
+
+/** Two branches changed one run in incompatible ways. */
+export class RunConflict extends Error {}
+
+/**
+ * Merges two manifests run by run and field by field. Digests, sizes and tool versions never conflict, because
+ * `accept` measures them again. Without a `base`, every run of either side is kept. Throws `RunConflict`.
+ */
+export function mergeManifests(
+  base: Manifest | undefined,
+  ours: Manifest,
+  theirs: Manifest,
+): Manifest {
+  const byId = (side: Manifest | undefined) => new Map(side?.runs.map((run) => [run.id, run]));
+  const [original, left, right] = [byId(base), byId(ours), byId(theirs)];
+  const runs = [...new Set([...left.keys(), ...right.keys()])].flatMap(
+    (id) => mergeRun(original.get(id), left.get(id), right.get(id)) ?? [],
+  );
+  return { ...ours, runs };
+}
+
+function mergeRun(
+  base: Run | undefined,
+  ours: Run | undefined,
+  theirs: Run | undefined,
+): Run | undefined {
+  if (ours !== undefined && theirs !== undefined) return mergeFields(base, ours, theirs);
+  const kept = ours ?? theirs;
+  if (base === undefined || kept === undefined) return kept;
+  if (declared(kept) === declared(base)) return undefined;
+  throw new RunConflict(`one branch removed ${kept.id}, and the other changed it`);
+}
+
+function mergeFields(base: Run | undefined, ours: Run, theirs: Run): Run {
+  const merged = { ...ours };
+  for (const key of Object.keys({ ...ours, ...theirs }) as (keyof Run)[]) {
+    const original = base?.[key];
+    const isOursUnchanged = JSON.stringify(ours[key]) === JSON.stringify(original);
+    const [before, left, right] = [original, ours[key], theirs[key]].map(declared);
+    if (left !== right && left !== before && right !== before) {
+      throw new RunConflict(`both branches changed "${key}" of ${ours.id}`);
+    }
+    if (isOursUnchanged || (left === before && right !== before)) {
+      Object.assign(merged, { [key]: theirs[key] });
+    }
+  }
+  return merged;
+}
+
+const measured = new Set(["digest", "bytes", "version"]);
+
+/** Serializes what the author declared, without the values that `accept` measures. */
+function declared(value: unknown): string | undefined {
+  return JSON.stringify(value, (key, each) => (measured.has(key) ? undefined : each));
+}

@@ -1,0 +1,192 @@
+import { spawnSync } from "node:child_process";
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  realpathSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
+import os from "node:os";
+import path from "node:path";
+import { decodeManifest } from "@receipts/formats/engine/manifest.ts";
+import { afterAll, beforeAll, beforeEach, expect, test } from "vitest";
+
+// One project on several machines and branches: other tool versions, converted line endings and merges.
+
+const program = path.join(import.meta.dirname, "receipts.mjs");
+const scratch = realpathSync(mkdtempSync(path.join(os.tmpdir(), "receipts-teams-")));
+const template = path.join(scratch, "template");
+let folder = template;
+const bin = () => path.join(folder, "bin");
+
+function start(file: string, args: readonly string[]) {
+  const {
+    CI: _ci,
+    GITHUB_ACTIONS: _actions,
+    GITHUB_EVENT_NAME: _event,
+    RECEIPTS_DEPLOY: _deploy,
+    ...inherited
+  } = process.env;
+  const env = { ...inherited, PATH: `${bin()}${path.delimiter}${process.env["PATH"]}` };
+  const { status, stdout, stderr } = spawnSync(file, args, { cwd: folder, encoding: "utf8", env });
+  return { status, stdout, output: `${stdout}${stderr}` };
+}
+
+const receipts = (...args: readonly string[]) => start(process.execPath, [program, ...args]);
+const git = (...args: readonly string[]) =>
+  start("git", ["-c", "user.name=a", "-c", "user.email=a@example.org", ...args]);
+const write = (name: string, text: string) => writeFileSync(path.join(folder, name), text);
+const read = (name: string) => readFileSync(path.join(folder, name), "utf8");
+const runs = () => decodeManifest(read("deploy-manifest.json")).runs;
+const exits = (status: number, text: string) => ({ status, output: expect.stringContaining(text) });
+
+function commit(): void {
+  git("add", "--all");
+  expect(git("commit", "--message", "Change").status).toBe(0);
+}
+
+function installCalc(version: string, result: number): void {
+  const script = `#!/bin/sh\n[ "$1" = --version ] && echo "calc ${version}" || echo ${result}\n`;
+  mkdirSync(bin(), { recursive: true });
+  writeFileSync(path.join(bin(), "calc"), script, { mode: 0o755 });
+}
+
+beforeAll(() => {
+  mkdirSync(template);
+  write(".gitignore", "bin/\n");
+  installCalc("1.1.0", 7);
+  git("init", "--initial-branch=main");
+  receipts("init");
+  write("job.sh", "echo one\nexit 0\n");
+  expect(receipts("add", "demo/calc", "--", "calc").status).toBe(0);
+  receipts("add", "demo/job", "--", "sh", "job.sh");
+  expect(receipts("accept").status).toBe(0);
+  commit();
+});
+beforeEach(() => {
+  folder = mkdtempSync(path.join(scratch, "project-"));
+  cpSync(template, folder, { recursive: true });
+});
+afterAll(() => rmSync(scratch, { recursive: true, force: true }));
+
+test("a run with an upgraded tool is executed and compared, and accept records the version", () => {
+  installCalc("1.2.0", 7);
+  expect(receipts("rerun")).toMatchObject(exits(0, "reproduced with calc 1.2.0 instead of 1.1"));
+  installCalc("1.3.0", 8);
+  expect(receipts("pull-request")).toMatchObject(exits(1, "used calc 1.3.0 instead of 1.1"));
+  expect(receipts("accept").status).toBe(0);
+  expect(runs()[0]?.tools).toEqual([{ name: "calc", version: "1.3" }]);
+  expect(read("accepted/demo/calc/stdout.txt")).toBe("8\n");
+});
+
+test("publish fails on a missing tool and writes nothing, unless unavailable runs are allowed", () => {
+  rmSync(path.join(bin(), "calc"));
+  expect(receipts("publish", "site")).toMatchObject(exits(1, "demo/calc could not be executed"));
+  expect(existsSync(path.join(folder, "site"))).toBe(false);
+  expect(receipts("publish", "site", "--allow-unavailable")).toMatchObject(
+    exits(0, "1 unavailable"),
+  );
+});
+
+test("accept records the other runs when one fails, and leaves its entry, result and figure unchanged", () => {
+  const figure = "<!-- receipts demo/job stdout.txt -->\n\n```\none\n```\n\n<!-- /receipts -->\n";
+  write("README.md", figure);
+  const [, job] = runs();
+  installCalc("1.1.0", 8);
+  write("job.sh", "echo two\nexit 3\n");
+  expect(receipts("accept")).toMatchObject(exits(1, "demo/job cannot be accepted"));
+  expect(read("accepted/demo/calc/stdout.txt")).toBe("8\n");
+  expect([runs()[1], read("accepted/demo/job/stdout.txt")]).toEqual([job, "one\n"]);
+  expect(read("README.md")).toBe(figure);
+});
+
+test("accept fails if a changed run cannot be executed", () => {
+  rmSync(path.join(bin(), "calc"));
+  rmSync(path.join(folder, "accepted/demo/calc/stdout.txt"));
+  expect(receipts("accept", "demo/calc")).toMatchObject(exits(1, "demo/calc cannot be accepted"));
+});
+
+function cloneWithAutocrlf(): void {
+  const clone = `${folder}-clone`;
+  git("clone", "--config", "core.autocrlf=true", ".", clone);
+  folder = clone;
+  installCalc("1.1.0", 7);
+}
+
+test("a clone with autocrlf passes with the attributes that init wrote", () => {
+  cloneWithAutocrlf();
+  expect(receipts("rerun")).toMatchObject(exits(0, "2 good"));
+});
+
+test("without those attributes, rerun names the line endings and does not suggest accepting them", () => {
+  git("rm", ".gitattributes");
+  commit();
+  cloneWithAutocrlf();
+  const { status, output } = receipts("rerun");
+  expect(status).toBe(1);
+  expect(output).toContain("input job.sh has CRLF line endings, but was accepted with LF");
+  expect(output).toMatch(
+    /accepted\/demo\/calc\/stdout\.txt does not: that file has CRLF line endings/,
+  );
+  expect(output).not.toContain("To accept this change");
+});
+
+test("accept resolves a manifest conflict once the conflicts in inputs are resolved", () => {
+  const branch = (text: string) => {
+    write("job.sh", `echo ${text}\n`);
+    receipts("add", `demo/${text}`, "--", "echo", text);
+    receipts("accept");
+    commit();
+  };
+  git("checkout", "-b", "other");
+  branch("left");
+  git("checkout", "main");
+  branch("right");
+  expect(git("merge", "other").status).toBe(1);
+  const conflicted = read("deploy-manifest.json");
+  expect(receipts("rerun").output).toMatch(/deploy-manifest\.json:\d+: unresolved merge conflict/);
+  expect(receipts("accept")).toMatchObject(exits(2, "inputs have merge conflicts too: job.sh"));
+  expect(read("deploy-manifest.json")).toBe(conflicted);
+  write("job.sh", "echo both\n");
+  git("add", "job.sh");
+  expect(receipts("accept").status).toBe(0);
+  expect(runs().map(({ id }) => id)).toEqual(["demo/calc", "demo/job", "demo/right", "demo/left"]);
+  expect(read("accepted/demo/job/stdout.txt")).toBe("both\n");
+});
+
+test("list prints each run with its command", () => {
+  expect(receipts("list")).toMatchObject({
+    status: 0,
+    stdout: "demo/calc  calc\ndemo/job   sh job.sh\n",
+  });
+});
+
+test("status reports stale and unverified runs with their reasons, and executes none", () => {
+  expect(receipts("status")).toMatchObject(exits(0, "2 runs, 2 current"));
+  installCalc("1.2.0", 8);
+  write("job.sh", "echo two\n");
+  rmSync(path.join(folder, "accepted/demo/job/stdout.txt"));
+  const { status, stdout } = receipts("status", "--format", "json");
+  expect(status).toBe(1);
+  expect(JSON.parse(stdout).runs).toEqual([
+    {
+      id: "demo/calc",
+      state: "unverified",
+      reasons: [
+        expect.stringContaining("not executed"),
+        "this machine has calc 1.2.0 instead of 1.1",
+      ],
+    },
+    {
+      id: "demo/job",
+      state: "stale",
+      reasons: [
+        "input job.sh differs from the accepted version",
+        "accepted/demo/job/stdout.txt was edited or is missing",
+      ],
+    },
+  ]);
+});
