@@ -60,7 +60,8 @@ export async function refresh({
   if (!canPublish(rerun.judged)) {
     throw new ResultMismatchError([tally(rerun.judged), ...troubled.map(explanation)].join("\n\n"));
   }
-  const stale = await checkMarkedFiles(rerun, { write: false });
+  const { stale, errors } = await checkMarkedFiles(rerun, { write: false });
+  if (errors.length > 0) throw new ResultMismatchError(errors.join("\n"));
   if (stale.length > 0) {
     throw new ResultMismatchError(
       [...stale, "Run `npx --no -- receipts accept` to update these figures."].join("\n"),

@@ -235,6 +235,26 @@ describe("figures in Markdown", () => {
     );
   });
 
+  test("accept fills hidden directories, skips ignored ones, and fails on files that are not UTF-8", () => {
+    acceptedProject();
+    write(".gitignore", `${read(".gitignore")}.venv\n`);
+    for (const directory of [".github", ".venv", "docs/build"]) {
+      mkdirSync(path.join(folder, directory), { recursive: true });
+      write(`${directory}/README.md`, text);
+    }
+    const western = Buffer.from(`Title\ncafé ${text}`, "latin1");
+    writeFileSync(path.join(folder, "western.md"), western);
+    writeFileSync(path.join(folder, "wide.md"), Buffer.from(text, "utf16le"));
+    const { status, said } = receipts("accept");
+    expect(status).toBe(1);
+    expect(said).toContain("western.md:2: the file has markers, but is in Windows-1252");
+    expect(said).toContain("wide.md:1: the file has markers, but is in UTF-16");
+    expect(readFileSync(path.join(folder, "western.md"))).toEqual(western);
+    expect(read(".github/README.md")).toContain("1818353");
+    expect(read("docs/build/README.md")).toContain("1818353");
+    expect(read(".venv/README.md")).toBe(text);
+  });
+
   test("markers in a nested project are neither checked nor rewritten", () => {
     acceptedProject();
     mkdirSync(path.join(folder, "nested"));

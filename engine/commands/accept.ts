@@ -70,14 +70,16 @@ export async function accept(
   for (const [row] of results) {
     for (const change of toolChanges(row)) say(`${row.id}: recorded ${change}`);
   }
-  for (const sentence of await checkMarkedFiles(accepted, { write: true })) say(sentence);
+  const { stale, errors } = await checkMarkedFiles(accepted, { write: true });
+  for (const sentence of stale) say(sentence);
   const changed = judged.filter(
     ({ row, verdict }) => verdict !== "good" && executions.has(row.id),
   ).length;
   say(
     `\n${changed} of ${done.judged.length} results accepted. Review the changes in ${pagePath}, or with: git diff ${manifestPath} ${acceptedFolder}`,
   );
-  return reportRejected(rejected);
+  for (const sentence of errors) complain(sentence);
+  return Math.max(reportRejected(rejected), errors.length > 0 ? 1 : 0);
 }
 
 /** Explains why runs cannot be accepted, and returns the exit status. */

@@ -83,8 +83,8 @@ async function otherProblems(done: Rerun, manifestText: string): Promise<string[
         : "deploy-manifest.json is not in canonical form. Run `npx --no -- receipts accept` to rewrite it.",
     );
   }
-  const stale = await checkMarkedFiles(done, { write: false });
-  problems.push(...stale);
+  const { stale, errors } = await checkMarkedFiles(done, { write: false });
+  problems.push(...errors, ...stale);
   if (stale.length > 0)
     problems.push("Run `npx --no -- receipts accept` to update the figures in Markdown files.");
   return problems;

@@ -1,91 +1,118 @@
-import { type ResultValue, resultValue, tableOf } from "../results/result-value.ts";
-
-// A result in a plain Markdown file stands between two comments, which no reader sees:
-//
-//     Both cities have <!-- receipts cities/sum sum.json /people -->1818353<!-- /receipts --> people.
-//
-// Without a place, a table becomes a table of Markdown, and any other text a block of code.
-
-const mark =
-  /(<!-- receipts (?<id>\S+) (?<file>\S+)(?: (?<pointer>\/\S*))? -->)(?<shown>[\s\S]*?)(<!-- \/receipts -->)/g;
+import { resultText, UnreadableResult } from "../results/result-text.ts";
+import { isTableName, resultValue, tableOf } from "../results/result-value.ts";
+import { findMarkers, type Marker, type MarkerProblem } from "./find-markers.ts";
+import { codeBlock, inlineValue, tableBlock } from "./render-value.ts";
 
 const shownMax = 60;
 
-/** A marked figure that is out of date, or that names no result. */
-type MarkProblem = { readonly line: number; readonly sentence: string };
+type RunOutputs = ReadonlyMap<string, Uint8Array> | "unknown run" | "not accepted";
 
-export type Filled = { readonly text: string; readonly problems: readonly MarkProblem[] };
+type Filled = {
+  /** The text with current figures. It is unchanged if there is an error. */
+  readonly text: string;
+  readonly stale: readonly MarkerProblem[];
+  readonly errors: readonly MarkerProblem[];
+};
 
-/** Returns a test for whether an offset lies outside code, where marks are only examples. */
-function outsideCode(text: string): (at: number) => boolean {
-  const code = [...text.matchAll(/^(```|~~~)[\s\S]*?^\1|`[^`\n]*`/gm)];
-  return (at) => !code.some(({ index, 0: { length } }) => index <= at && at < index + length);
+type Rendered =
+  | { readonly ok: true; readonly value: string }
+  | { readonly ok: false; readonly why: string };
+
+/** Updates the content of the markers in a Markdown text, and nothing else. */
+export async function fillMarks(
+  text: string,
+  outputsOf: (id: string) => Promise<RunOutputs>,
+): Promise<Filled> {
+  const found = findMarkers(text);
+  if (found.errors.length > 0) return { text, stale: [], errors: found.errors };
+  const lineEnding = /\r\n?|\n/.exec(text)?.[0] ?? "\n";
+  const stale: MarkerProblem[] = [];
+  const errors: MarkerProblem[] = [];
+  const changed = new Set<Marker>();
+  let [filled, copied] = ["", 0];
+  for (const marker of found.markers) {
+    const { id, line, start, end } = marker;
+    const outputs = await outputsOf(id);
+    if (outputs === "not accepted") {
+      stale.push({ line, sentence: `${id} has no accepted result` });
+      continue;
+    }
+    const rendered = render(marker, outputs);
+    const shown = text.slice(start, end).replaceAll(/\r\n?/g, "\n");
+    if (!rendered.ok) errors.push({ line, sentence: `${id}: ${rendered.why}` });
+    else if (rendered.value !== shown) {
+      stale.push({ line, sentence: difference(marker, rendered.value, shown) });
+      changed.add(marker);
+      filled += `${text.slice(copied, start)}${rendered.value.replaceAll("\n", lineEnding)}`;
+      copied = end;
+    }
+  }
+  filled += text.slice(copied);
+  if (errors.length === 0 && changed.size > 0)
+    errors.push(...misplaced(found.markers, changed, filled));
+  return { text: errors.length > 0 ? text : filled, stale, errors };
 }
 
-/** Returns the ids of the runs that a Markdown text has figures of. */
-export function markedRuns(text: string): ReadonlySet<string> {
-  const isShown = outsideCode(text);
-  const marks = [...text.matchAll(mark)].filter(({ index }) => isShown(index));
-  return new Set(marks.map(({ groups }) => groups?.["id"] ?? ""));
+function render(marker: Marker, outputs: Exclude<RunOutputs, "not accepted">): Rendered {
+  if (outputs === "unknown run") return { ok: false, why: "deploy-manifest.json has no such run" };
+  const bytes = outputs.get(marker.file);
+  if (bytes === undefined) return { ok: false, why: `the run has no output ${marker.file}` };
+  try {
+    const rendered = renderOutput(marker, bytes);
+    const [control] = (rendered.ok && /[^\P{Cc}\t\n]|\p{Cs}/u.exec(rendered.value)) || [];
+    if (control === undefined) return rendered;
+    const code = control.charCodeAt(0).toString(16).toUpperCase().padStart(4, "0");
+    const why = `${marker.file} has the control character U+${code}, which Markdown cannot show. Remove it from the output`;
+    return { ok: false, why };
+  } catch (error) {
+    if (!(error instanceof UnreadableResult)) throw error;
+    return { ok: false, why: error.message };
+  }
+}
+
+function renderOutput(marker: Marker, bytes: Uint8Array): Rendered {
+  const { file, pointer } = marker;
+  if (pointer !== undefined) {
+    const found = resultValue(file, bytes, pointer);
+    return found.ok ? { ok: true, value: inlineValue(String(found.value), marker) } : found;
+  }
+  const value = isTableName(file)
+    ? tableBlock(tableOf(file, bytes))
+    : codeBlock(resultText(file, bytes));
+  return { ok: true, value };
 }
 
 /**
- * Updates the marked figures of a Markdown text, and lists those that were wrong. `read` returns a file
- * of a run, or undefined.
+ * Parses the filled text again, and reports the first marker that is not read back as it was written. For example,
+ * a fence inside `<pre>` starts no code block, so the output would be live HTML.
  */
-export function fillMarks(
-  text: string,
-  read: (id: string, file: string) => Uint8Array | undefined,
-): Filled {
-  const problems: MarkProblem[] = [];
-  const isShown = outsideCode(text);
-  const filled = text.replaceAll(mark, (...matched) => {
-    const groups: Readonly<Record<string, string | undefined>> = matched.at(-1);
-    const [whole, open, , , , , close] = matched;
-    const { id = "", file = "", pointer, shown = "" } = groups;
-    const offset: number = matched.at(-3);
-    if (!isShown(offset)) return whole;
-    const line = text.slice(0, offset).split("\n").length;
-    const value = shownIn(file, read(id, file), pointer);
-    if (!value.ok) {
-      problems.push({ line, sentence: `${id}: ${value.why}` });
-      return whole;
-    }
-    if (String(value.value) === shown) return whole;
-    const place = [id, file, ...(pointer === undefined ? [] : [pointer])].join(" ");
-    problems.push({
-      line,
-      sentence: `${place} is ${brief(value.value)}; the text says ${brief(shown)}`,
-    });
-    return `${open}${value.value}${close}`;
+function misplaced(
+  before: readonly Marker[],
+  changed: ReadonlySet<Marker>,
+  filled: string,
+): readonly MarkerProblem[] {
+  const { markers } = findMarkers(filled);
+  const broken = before.find((marker, index) => {
+    const after = markers[index];
+    if (after === undefined || placeOf(after) !== placeOf(marker)) return true;
+    if (marker.pointer !== undefined) return after.isInHtml !== marker.isInHtml;
+    return changed.has(marker) && !after.hasBlock;
   });
-  return { text: filled, problems };
+  if (broken === undefined) return [];
+  const sentence = `${placeOf(broken)} cannot be shown in this position. Move the marker to a paragraph of its own, outside HTML elements and lists`;
+  return [{ line: broken.line, sentence }];
 }
 
-function shownIn(
-  file: string,
-  bytes: Uint8Array | undefined,
-  pointer: string | undefined,
-): ResultValue {
-  if (bytes === undefined) return { ok: false, why: `the run has no output ${file}` };
-  if (pointer !== undefined) return resultValue(file, bytes, pointer);
-  const text = new TextDecoder().decode(bytes);
-  if (!/\.[ct]sv$/.test(file))
-    return { ok: true, value: `\n\n\`\`\`\n${text.trimEnd()}\n\`\`\`\n\n` };
-  const [heading = [], ...rows] = tableOf(file, text);
-  const lines = [heading, heading.map(() => "---"), ...rows].map(
-    (cells) => `| ${cells.map(cellText).join(" | ")} |`,
-  );
-  return { ok: true, value: `\n\n${lines.join("\n")}\n\n` };
+function difference(marker: Marker, value: string, shown: string): string {
+  return `${placeOf(marker)} is ${brief(value)}; the text says ${brief(shown)}`;
 }
 
-/** Returns a cell as Markdown shows it: as text, on one line. */
-function cellText(cell: string): string {
-  return cell.replaceAll(/[\\`*_[\]<>|]/g, "\\$&").replaceAll(/\s*\n\s*/g, " ");
+function placeOf({ id, file, pointer }: Marker): string {
+  return [id, file, ...(pointer === undefined ? [] : [pointer])].join(" ");
 }
 
-function brief(value: string | number | boolean): string {
-  const text = String(value).trim().replaceAll(/\s+/g, " ");
+function brief(value: string): string {
+  const text = value.trim().replaceAll(/\s+/g, " ");
   if (text === "") return "nothing";
   return text.length > shownMax ? `${text.slice(0, shownMax - 1)}…` : text;
 }

@@ -1,65 +1,59 @@
-import { existsSync, readdirSync, readFileSync } from "node:fs";
-import path from "node:path";
+import { isUtf8 } from "node:buffer";
+import { readFileSync } from "node:fs";
 import { saveEdited } from "../ownership/edit-file.ts";
-import { inRoot, manifestPath } from "../project.ts";
+import { inRoot } from "../project.ts";
 import { acceptedOutputs, filesOf } from "../runs/accepted.ts";
 import type { Rerun } from "../runs/rerun-all.ts";
-import { fillMarks, markedRuns } from "./fill-marks.ts";
+import { markdownFiles } from "./markdown-files.ts";
+import { markerStart } from "./marker-syntax.ts";
 
-/** Folders that hold no text of the author's. */
-const skipped = new Set(["node_modules", "accepted", "artifacts", "build", "dist"]);
+type Results = Pick<Rerun, "executions" | "unavailable" | "after">;
+
+/** Messages that begin with a file and a line. `accept` fixes the stale figures; the user must fix the errors. */
+type MarkerReport = { readonly stale: readonly string[]; readonly errors: readonly string[] };
 
 /**
- * Compares the marked figures in the project's Markdown files with the runs' results (the accepted ones
- * for runs that did not execute). Returns a message for each wrong figure; with `write`, also corrects
- * it.
+ * Compares the marked figures in the project's Markdown files with the runs' results (the accepted ones for runs
+ * that did not execute). With `write`, corrects the stale figures of each file that has no error.
  */
 export async function checkMarkedFiles(
-  rerun: Pick<Rerun, "executions" | "unavailable" | "after">,
+  rerun: Results,
   { write }: { readonly write: boolean },
-): Promise<readonly string[]> {
-  const sentences: string[] = [];
-  for (const file of markdownBelow("")) {
-    const before = readFileSync(inRoot(file), "utf8");
-    const ids = markedRuns(before);
-    if (ids.size === 0) continue;
-    const results = await resultsOf(ids, rerun);
-    const { text, problems } = fillMarks(before, (id, name) => results.get(id)?.get(name));
-    for (const { line, sentence } of problems) sentences.push(`${file}:${line}: ${sentence}`);
-    if (write && text !== before) saveEdited(file, text);
-  }
-  return sentences;
+): Promise<MarkerReport> {
+  const reports: MarkerReport[] = [];
+  for (const file of markdownFiles()) reports.push(await checkFile(file, rerun, write));
+  return {
+    stale: reports.flatMap(({ stale }) => stale),
+    errors: reports.flatMap(({ errors }) => errors),
+  };
 }
 
-/** Returns the files of some runs, by the id of the run and their name. */
-async function resultsOf(
-  ids: ReadonlySet<string>,
-  { executions, unavailable, after }: Pick<Rerun, "executions" | "unavailable" | "after">,
-): Promise<ReadonlyMap<string, ReadonlyMap<string, Buffer>>> {
-  const results = new Map<string, ReadonlyMap<string, Buffer>>();
-  for (const run of after.runs.filter(({ id }) => ids.has(id))) {
-    const outputs =
-      executions.get(run.id) ?? unavailable.get(run.id) ?? (await acceptedOutputs(run));
-    if (outputs !== undefined) results.set(run.id, filesOf(outputs));
+async function checkFile(file: string, rerun: Results, write: boolean): Promise<MarkerReport> {
+  const bytes = readFileSync(inRoot(file));
+  const before = bytes.toString("utf8");
+  // Without its zero bytes, the ASCII in UTF-16 text can be searched too.
+  const ascii = before.replaceAll("\0", "");
+  if (ascii.search(markerStart) === -1) return { stale: [], errors: [] };
+  const isWide = before.search(markerStart) === -1;
+  if (isWide || !isUtf8(bytes)) {
+    const line = isWide ? 1 : before.slice(0, before.indexOf("\ufffd")).split(/\r\n?|\n/).length;
+    const encoding = isWide ? "UTF-16" : "Windows-1252 or another legacy encoding";
+    const error = `${file}:${line}: the file has markers, but is in ${encoding}. Save it as UTF-8.`;
+    return { stale: [], errors: [error] };
   }
-  return results;
+  // The parser takes longer to load than most reruns take, and many projects have no markers.
+  const { fillMarks } = await import("./fill-marks.ts");
+  const { text, stale, errors } = await fillMarks(before, (id) => outputsOf(id, rerun));
+  if (write && text !== before) saveEdited(file, text);
+  const located = (problems: typeof stale) =>
+    problems.map(({ line, sentence }) => `${file}:${line}: ${sentence}`);
+  // When writing, a stale figure is reported as a change, and a file with an error has none.
+  return { stale: write && errors.length > 0 ? [] : located(stale), errors: located(errors) };
 }
 
-/** Returns the project's own Markdown files below a directory, sorted. */
-function markdownBelow(folder: string): readonly string[] {
-  const has = (name: string) => folder !== "" && existsSync(inRoot(folder, name));
-  // A directory with its own manifest is another project, whose markers name its own runs. The exception is a
-  // directory that was published into, such as docs/: the author's pages are there, next to copies of the inputs.
-  const isPublished = has(manifestPath) && has("SHA256SUMS");
-  if (has(manifestPath) && !isPublished) return [];
-  const entries = readdirSync(inRoot(folder), { withFileTypes: true });
-  return entries
-    .filter(({ name }) => !name.startsWith(".") && !skipped.has(name))
-    .filter(({ name }) => !(isPublished && name === "sources"))
-    .flatMap((entry) => {
-      const file = path.posix.join(folder, entry.name);
-      if (entry.isDirectory()) return markdownBelow(file);
-      return entry.isFile() && file.endsWith(".md") ? [file] : [];
-    })
-    .sort();
+async function outputsOf(id: string, { executions, unavailable, after }: Results) {
+  const run = after.runs.find((each) => each.id === id);
+  if (run === undefined) return "unknown run";
+  const outputs = executions.get(id) ?? unavailable.get(id) ?? (await acceptedOutputs(run));
+  return outputs === undefined ? "not accepted" : filesOf(outputs);
 }

@@ -1,14 +1,17 @@
 import { valueAt } from "@receipts/formats/json/json-pointer.ts";
+import { parseWrittenJson } from "@receipts/formats/json/written-json.ts";
 import { type Separator, splitRows } from "@receipts/formats/tables/split-rows.ts";
+import { resultText, UnreadableResult, withoutColours } from "./result-text.ts";
 
 /** What a result has at a place, or a sentence that says why it has nothing there. */
 export type ResultValue =
-  | { readonly ok: true; readonly value: string | number | boolean }
+  | { readonly ok: true; readonly value: string | boolean }
   | { readonly ok: false; readonly why: string };
 
 /**
  * Returns the value at a JSON pointer of a result. A table (`.csv`, `.tsv`) is a list of its rows by heading,
- * so that `/0/people` is a cell; any other text is a list of its lines.
+ * so that `/0/people` is a cell; any other text is a list of its lines. A number is returned as it was written.
+ * Throws `UnreadableResult`.
  */
 export function resultValue(name: string, bytes: Uint8Array, pointer: string): ResultValue {
   if (pointer !== "" && !pointer.startsWith("/")) {
@@ -19,8 +22,13 @@ export function resultValue(name: string, bytes: Uint8Array, pointer: string): R
   }
   const document = readResult(name, bytes);
   const value = valueAt(document, pointer);
-  if (typeof value === "string" || typeof value === "number" || typeof value === "boolean") {
-    return { ok: true, value };
+  if (typeof value === "string") return { ok: true, value: withoutColours(value) };
+  if (typeof value === "boolean") return { ok: true, value };
+  if (value === ambiguous) {
+    return {
+      ok: false,
+      why: `${name} has several columns with the heading in ${pointer}. Rename one`,
+    };
   }
   const parts = pointer.split("/");
   while (parts.length > 1 && valueAt(document, parts.join("/")) === undefined) parts.pop();
@@ -29,30 +37,55 @@ export function resultValue(name: string, bytes: Uint8Array, pointer: string): R
   return { ok: false, why: `${at} has ${contentOf(valueAt(document, found))}` };
 }
 
-/** Parses a result by its file ending. Throws a SyntaxError for invalid JSON. */
+/** Stands for the cells of a heading that a table has more than once. */
+const ambiguous = Symbol("ambiguous");
+
+/** Parses a result by its file extension. Throws `UnreadableResult`. */
 function readResult(name: string, bytes: Uint8Array): unknown {
-  const text = new TextDecoder().decode(bytes);
-  if (name.endsWith(".json")) return JSON.parse(text);
-  if (!/\.[ct]sv$/.test(name)) return text.replace(/\n$/, "").split("\n");
-  const table = tableOf(name, text);
-  const [heading = [], ...rows] = table;
-  return rows.map((row) => Object.fromEntries(heading.map((head, at) => [head, row[at] ?? ""])));
+  if (name.endsWith(".json")) return jsonOf(name, bytes);
+  if (!isTableName(name)) return resultText(name, bytes).replace(/\n$/, "").split("\n");
+  const [heading = [], ...rows] = tableOf(name, bytes);
+  const isRepeated = heading.map((head) => heading.indexOf(head) !== heading.lastIndexOf(head));
+  return rows.map((row) =>
+    Object.fromEntries(
+      heading.map((head, at) => [head, isRepeated[at] ? ambiguous : (row[at] ?? "")]),
+    ),
+  );
 }
 
-/** Returns the cells of a table, its heading first. Throws an error that names the row that cannot be read. */
-export function tableOf(name: string, text: string): readonly (readonly string[])[] {
+/** Parses a JSON result as `parseWrittenJson` does. Throws `UnreadableResult`. */
+export function jsonOf(
+  name: string,
+  bytes: Uint8Array,
+  showString?: (value: string) => string,
+): unknown {
+  try {
+    return parseWrittenJson(resultText(name, bytes), showString);
+  } catch (error) {
+    if (!(error instanceof SyntaxError)) throw error;
+    throw new UnreadableResult(`${name}:${error.message}. Make the command write valid JSON`);
+  }
+}
+
+export function isTableName(name: string): boolean {
+  return /\.[ct]sv$/.test(name);
+}
+
+/** Returns the cells of a table, its heading first. Throws `UnreadableResult`, which names the row. */
+export function tableOf(name: string, bytes: Uint8Array): readonly (readonly string[])[] {
+  const text = resultText(name, bytes);
   const split = splitRows(text, separatorOf(text));
   if (!split.ok) {
     const { code, row } = split.problem;
     const why = code === "quote" ? "has a misplaced quote" : "exceeds the row limit";
-    throw new Error(`${name}: row ${row} ${why}`);
+    throw new UnreadableResult(`${name}: row ${row} ${why}`);
   }
   return split.value.filter((cells) => cells.some((cell) => cell !== ""));
 }
 
 /** Guesses the separator: the candidate that occurs most often in the heading. */
 function separatorOf(text: string): Separator {
-  const heading = text.slice(0, text.search(/[\r\n]|$/)).replaceAll(/"[^"]*"/g, "");
+  const heading = /[^\r\n]+/.exec(text.replaceAll(/"[^"]*"/g, "x"))?.[0] ?? "";
   const [most = ","] = ([",", ";", "\t"] as const).toSorted(
     (left, right) => heading.split(right).length - heading.split(left).length,
   );
@@ -64,7 +97,7 @@ const namesShown = 12;
 /** Describes an array by its length and an object by its keys, for an error message. */
 function contentOf(value: unknown): string {
   if (Array.isArray(value)) return `${value.length} entries, from /0 on`;
-  if (typeof value !== "object" || value === null) return `only the value ${JSON.stringify(value)}`;
+  if (typeof value !== "object" || value === null) return `only the value ${String(value)}`;
   const names = Object.keys(value);
   const shown = names.slice(0, namesShown).join(", ");
   return `${shown}${names.length > namesShown ? " …" : ""}`;

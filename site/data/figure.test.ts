@@ -1,3 +1,4 @@
+import { parseWrittenJson } from "@receipts/formats/json/written-json.ts";
 import { expect, test } from "vitest";
 import { type FigureKind, figureText } from "./figure.ts";
 
@@ -31,4 +32,9 @@ const rows: readonly (readonly [string, FigureKind, string])[] = [
 test.each(rows)("%s as %s → %s", (pointer, kind, expected) => {
   const figure = figureText(document, pointer, kind);
   expect(figure.ok ? figure.text : `error: ${figure.problem}`).toBe(expected);
+});
+
+test.each(["9007199254740993", "2.50"])("the number %s keeps its digits", (text) => {
+  const figure = figureText(JSON.parse(text), "", "number", () => parseWrittenJson(text));
+  expect(figure).toEqual({ ok: true, text });
 });

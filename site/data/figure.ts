@@ -10,10 +10,19 @@ export type FigureText =
 
 /**
  * Returns the text of the value at `pointer`: a `number` is an integer or a decimal string, a `count` the
- * length of a list, a `word` a string.
+ * length of a list, a `word` a string. `written` returns the same document from `parseWrittenJson`, which has
+ * the exact digits of each number.
  */
-export function figureText(document: unknown, pointer: string, kind: FigureKind): FigureText {
+export function figureText(
+  document: unknown,
+  pointer: string,
+  kind: FigureKind,
+  written: () => unknown = () => document,
+): FigureText {
   const value = valueAt(document, pointer);
+  if (kind === "number" && typeof value === "number") {
+    return { ok: true, text: withMinus(String(valueAt(written(), pointer))) };
+  }
   if (value === undefined) return { ok: false, problem: `nothing is at ${pointer}` };
   const text = textOf(value, kind);
   if (text !== undefined) return { ok: true, text };
@@ -32,7 +41,6 @@ function textOf(value: unknown, kind: FigureKind): string | undefined {
 }
 
 function numberText(value: unknown): string | undefined {
-  if (typeof value === "number") return withMinus(String(value));
   if (typeof value === "string" && /^-?\d+(\.\d+)?$/.test(value)) return withMinus(value);
   return undefined;
 }

@@ -1,11 +1,15 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { parseWrittenJson } from "@receipts/formats/json/written-json.ts";
 import type { Language } from "../i18n/language.ts";
 import { runLink } from "../i18n/links.ts";
 import { element } from "../markup/markup.ts";
 import type { ShowFigure } from "../views/figures.ts";
 import { fault } from "./fault.ts";
 import { type FigureKind, figureText } from "./figure.ts";
-import { jsonProductOf } from "./products.ts";
+import { artifactText, jsonProductOf } from "./products.ts";
+import { remembered } from "./remembered.ts";
+
+const written = remembered((text) => parseWrittenJson(text));
 
 /** A value of a run's product in words, and the place on the run's page that it was read from. */
 export type ShownFigure = { readonly text: string; readonly link: string; readonly title: string };
@@ -23,7 +27,9 @@ export function shownFigure(
   { language, where }: { readonly language: Language; readonly where: string | undefined },
 ): ShownFigure {
   const { product, document } = jsonProductOf(run, name, where);
-  const figure = figureText(document, at, kind);
+  const figure = figureText(document, at, kind, () =>
+    written(artifactText(run, product.name, where)),
+  );
   if (!figure.ok) {
     return fault(
       where,

@@ -4,6 +4,7 @@ import { type FigureKind, type FigurePlace, figureAt, figureText } from "./figur
 const files = {
   "summary.json": '{"people": 1818353, "cities": ["Kyoto", "Osaka"], "by/name": {"Kyoto": -2.5}}',
   "cities.csv": "city,people,in %\nKyoto,1463723,80.5\nSakai,,19.5\nSakai,7,1\n",
+  "digits.json": '{"id": 9007199254740993, "price": 2.50, "means": [NaN]}',
   "broken.json": "{",
   "broken.csv": 'a,b\n1,"2\n',
   "log.txt": "one\ntwo\n",
@@ -38,6 +39,9 @@ const rows: readonly (readonly [keyof typeof files, FigurePlace, FigureKind, str
   ],
   ["cities.csv", { row: "Kyoto" }, "value", /both `row` and `column`/],
   ["cities.csv", { at: "/0/people", row: "Kyoto", column: "people" }, "value", /either `at`, or/],
+  ["digits.json", { at: "/id" }, "value", "/id 9007199254740993"],
+  ["digits.json", { at: "/price" }, "value", "/price 2.50"],
+  ["digits.json", { at: "/means" }, "count", "/means 1"],
   ["log.txt", { at: "/1" }, "value", "/1 two"],
   ["broken.json", { at: "/a" }, "value", /^broken\.json cannot be read/],
   ["broken.csv", { at: "/0/b" }, "value", /^broken\.csv cannot be read: .*row 2/],

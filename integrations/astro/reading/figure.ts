@@ -1,5 +1,5 @@
 import { valueAt } from "@receipts/formats/json/json-pointer.ts";
-import { resultValue, tableOf } from "receipts/results/result-value.ts";
+import { isTableName, jsonOf, resultValue, tableOf } from "receipts/results/result-value.ts";
 
 /** The place of a value in a result. */
 export type FigurePlace = {
@@ -67,7 +67,7 @@ function pointerOf(
   if (at !== undefined || row === undefined || column === undefined) {
     return { ok: false, problem: "pass either `at`, or both `row` and `column`" };
   }
-  const [heading = [], ...rows] = isTableName(name) ? tableOf(name, textOf(bytes)) : [];
+  const [heading = [], ...rows] = isTableName(name) ? tableOf(name, bytes) : [];
   if (rows.length === 0) return { ok: false, problem: `${name} is not a table with rows` };
   const names = rows.map(([first = ""]) => first);
   const index = names.indexOf(String(row));
@@ -90,18 +90,9 @@ function pointerOf(
 
 /** Returns how many entries the list at a pointer has, or the rows of a table; undefined where there is none. */
 function entriesAt(name: string, bytes: Uint8Array, pointer: string): number | undefined {
-  if (isTableName(name))
-    return pointer === "" ? tableOf(name, textOf(bytes)).length - 1 : undefined;
-  const list = name.endsWith(".json") ? valueAt(JSON.parse(textOf(bytes)), pointer) : undefined;
+  if (isTableName(name)) return pointer === "" ? tableOf(name, bytes).length - 1 : undefined;
+  const list = name.endsWith(".json") ? valueAt(jsonOf(name, bytes), pointer) : undefined;
   return Array.isArray(list) ? list.length : undefined;
-}
-
-function isTableName(name: string): boolean {
-  return /\.[ct]sv$/.test(name);
-}
-
-function textOf(bytes: Uint8Array): string {
-  return new TextDecoder().decode(bytes);
 }
 
 const namesShown = 12;

@@ -21,7 +21,7 @@ export function tableIn({ name, bytes }: ShownFile, where?: string): ShownTable 
 
 function cellsOf(name: string, bytes: Uint8Array, where: string | undefined) {
   try {
-    return tableOf(name, new TextDecoder().decode(bytes));
+    return tableOf(name, bytes);
   } catch (error) {
     return fault(where, error instanceof Error ? error.message : String(error));
   }
