@@ -135,3 +135,16 @@ test("a single shard joins from the folder that it was unpacked into itself", as
   expect(judged.every(({ verdict }) => verdict === "good")).toBe(true);
   expect(judged).toHaveLength(manifest.runs.length);
 });
+
+test("a shard records that a withheld input is the accepted one, but not its digest", async () => {
+  const run = manifest.runs.find(({ materials }) => materials.length > 0);
+  if (run === undefined) throw new Error("no run has an input");
+  const materials = run.materials.map((input) => ({ ...input, publish: "name" as const }));
+  const folder = path.join(scratch, "withheld");
+  await saveShard(folder, {
+    executions: new Map([[run.id, await acceptedExecution(run)]]),
+    before: { ...manifest, runs: [{ ...run, materials }] },
+  });
+  const shard = JSON.parse(readFileSync(path.join(folder, "shard.json"), "utf8"));
+  expect(Object.values(shard.runs[0].materials)).toEqual(materials.map(() => "accepted"));
+});

@@ -1,6 +1,7 @@
 import { execFileSync, spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import {
+  appendFileSync,
   cpSync,
   existsSync,
   globSync,
@@ -141,6 +142,7 @@ describe("a site built with --root, a copying adapter, base and the format prese
 });
 
 test("shows what the script wrote, and stops at a result that was not accepted", () => {
+  appendFileSync(path.join(folder, ".gitignore"), "swings.csv\n");
   expect(build()).toMatchObject({ status: 0, said: expect.stringContaining("1 run, 1 good") });
   const page = built("index.html").toString();
   const { gravity } = JSON.parse(
@@ -155,6 +157,13 @@ test("shows what the script wrote, and stops at a result that was not accepted",
   expect(audit.status).toBe(0);
 
   const swings = path.join(folder, "swings.csv");
+  // Git ignores this input, so neither its content nor its digest is published.
+  expect(() => built("receipts/sources/swings.csv")).toThrow("ENOENT");
+  const runPage = built("receipts/runs/pendulum/gravity/index.html").toString();
+  expect(runPage).toMatch(/swings\.csv\s*<span[^>]*>withheld/);
+  const digest = createHash("sha256").update(readFileSync(swings)).digest("hex");
+  expect(`${runPage}${built("receipts/deploy-manifest.json")}`).not.toContain(digest.slice(0, 6));
+  expect(built("receipts/audit/index.html").toString()).toContain("read them: swings.csv");
   writeFileSync(swings, readFileSync(swings, "utf8").replace("20,10,9.0", "20,10,9.4"));
   expect(build()).toMatchObject({
     status: 1,
