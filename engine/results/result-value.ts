@@ -1,4 +1,4 @@
-import { valueAt } from "@receipts/formats/json/json-pointer.ts";
+import { escapeToken, valueAt } from "@receipts/formats/json/json-pointer.ts";
 import { parseWrittenJson } from "@receipts/formats/json/written-json.ts";
 import { type Separator, splitRows } from "@receipts/formats/tables/split-rows.ts";
 import { resultText, UnreadableResult, withoutColours } from "./result-text.ts";
@@ -20,7 +20,7 @@ export function resultValue(name: string, bytes: Uint8Array, pointer: string): R
       why: `"${pointer}" is not a JSON pointer. Start it with a slash, such as /0/people`,
     };
   }
-  const document = readResult(name, bytes);
+  const document = readResult(name, bytes, pointer);
   const value = valueAt(document, pointer);
   if (typeof value === "string") return { ok: true, value: withoutColours(value) };
   if (typeof value === "boolean") return { ok: true, value };
@@ -41,10 +41,14 @@ export function resultValue(name: string, bytes: Uint8Array, pointer: string): R
 const ambiguous = Symbol("ambiguous");
 
 /** Parses a result by its file extension. Throws `UnreadableResult`. */
-function readResult(name: string, bytes: Uint8Array): unknown {
+function readResult(name: string, bytes: Uint8Array, pointer: string): unknown {
   if (name.endsWith(".json")) return jsonOf(name, bytes);
   if (!isTableName(name)) return resultText(name, bytes).replace(/\n$/, "").split("\n");
-  const [heading = [], ...rows] = tableOf(name, bytes);
+  const [written = [], ...rows] = tableOf(name, bytes);
+  // A pointer may leave out the spaces around a heading, as in `city, people`.
+  const heading = written.map((head) =>
+    pointer.endsWith(`/${escapeToken(head)}`) ? head : head.trim(),
+  );
   const isRepeated = heading.map((head) => heading.indexOf(head) !== heading.lastIndexOf(head));
   return rows.map((row) =>
     Object.fromEntries(
@@ -80,7 +84,7 @@ export function tableOf(name: string, bytes: Uint8Array): readonly (readonly str
     const why = code === "quote" ? "has a misplaced quote" : "exceeds the row limit";
     throw new UnreadableResult(`${name}: row ${row} ${why}`);
   }
-  return split.value.filter((cells) => cells.some((cell) => cell !== ""));
+  return split.value.filter((cells) => cells.some((cell) => cell.trim() !== ""));
 }
 
 /** Guesses the separator: the candidate that occurs most often in the heading. */
