@@ -170,7 +170,8 @@ describe("what was accepted", () => {
 
   test("stands beside every other artifact, which is as here, byte for byte", () => {
     const isShared = ([name]: readonly [string, string]) =>
-      !name.startsWith("fruit-shelf/") && !/^(?:re(?:run|use)\.json|\.owned-\w+)$/.test(name);
+      !name.startsWith("fruit-shelf/") &&
+      !/^(?:(?:rerun|reuse|sandboxes)\.json|\.owned-\w+)$/.test(name);
     const here = [...filesBelow(path.join(root, "artifacts"))];
     for (const folder of ["artifacts", "dist/artifacts"]) {
       const files = [...filesBelow(inCopy(folder))].filter(isShared);
