@@ -8,6 +8,7 @@ import { projectManifest } from "../commands/project-manifest.ts";
 import { rerunProject } from "../commands/rerun-project.ts";
 import { withoutErrorOutput } from "../privacy/error-output.ts";
 import { earlierReport } from "../runs/rerun-all.ts";
+import { readSandboxes, sandboxLines } from "../runs/sandbox-report.ts";
 import { acceptedChanges } from "./accepted-changes.ts";
 import { baseCommitOf } from "./base-commit.ts";
 import { commentMax, markOf, Refused, whyRefused, writeComment } from "./comment.ts";
@@ -56,6 +57,7 @@ async function resultsOf(event: PullRequest): Promise<Results> {
     commit: event.headCommit,
     folder: projectInRepository(),
     runs: withoutErrorOutput(await earlierReport(), manifest),
+    sandbox: sandboxLines(new Map([...readSandboxes()].map(([id, sandbox]) => [id, { sandbox }]))),
   };
   try {
     const changes = acceptedChanges(baseCommitOf(event), manifest);

@@ -16,6 +16,8 @@ export type Results = {
     readonly verdict: Verdict;
     readonly findings: readonly { readonly name: string; readonly message: string }[];
   }[];
+  /** The sentences that name the sandboxes of the runs. */
+  readonly sandbox?: readonly string[];
   /** The changes to accepted results, or why they are unknown. */
   readonly changes: readonly RunChange[] | { readonly unknown: string };
 };
@@ -42,7 +44,8 @@ export function isWorthAComment({ runs, changes }: Results): boolean {
 export function resultsText(results: Results, { max, lengthOf, more }: Room): string {
   const { changes, folder } = results;
   const heading = folder === "." ? "## Results" : `## Results in ${code(folder)}`;
-  const head = [heading, ...ranText(results), changesLine(changes)].join("\n\n");
+  const sandbox = (results.sandbox ?? []).map((line) => text(cut(line, messageMax)));
+  const head = [heading, ...ranText(results), ...sandbox, changesLine(changes)].join("\n\n");
   const runs = "unknown" in changes ? [] : changes;
   const shown: string[] = [head];
   const leftOut: string[] = [];

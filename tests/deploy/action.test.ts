@@ -208,6 +208,7 @@ test("a changed result is shown before and after in one comment, which later pus
   expect(more).toEqual([]);
   for (const text of [comment?.body, summary]) {
     expect(text).toContain(change);
+    expect(text).toMatch(/^Sandbox: .+ \(1 run\)\.$/m);
     expect(text).toContain("-tea,3\n+tea,5\n rice,1");
     // Nobody is called, and no issue is linked.
     expect(text).not.toMatch(/@somebody|#1/);

@@ -8,10 +8,10 @@ import { mountArguments, realPath } from "./mounts.ts";
 import { programNamed } from "./program.ts";
 
 /** The kinds of run that need different arguments. */
-export type Profile = "executable" | "node" | "node with a server";
+type Profile = "executable" | "node" | "node with a server";
 
 /** The parts of the machine that one command gets, apart from its own installation and the system. */
-export type Access = {
+type Access = {
   readonly readable: readonly string[];
   readonly writable: readonly string[];
   readonly directory: string;
