@@ -1,12 +1,12 @@
 import { existsSync, readFileSync } from "node:fs";
 import path from "node:path";
 import { settings } from "virtual:receipts/settings";
-import { type WithheldInputs, withheldInputs } from "receipts/privacy/withheld-inputs.ts";
 import {
   decodeSandboxes,
   type Sandbox,
   sandboxesName,
 } from "@receipts/formats/engine/sandboxes.ts";
+import { type WithheldInputs, withheldInputs } from "receipts/privacy/withheld-inputs.ts";
 import type { ReadBytes } from "../reading/results.ts";
 import { namedRun, runsReader, type ShownRun } from "../reading/runs.ts";
 
