@@ -74,10 +74,16 @@ afterAll(() => rmSync(scratch, { recursive: true, force: true }));
 
 test("a run with an upgraded tool is executed and compared, and accept records the version", () => {
   installCalc("1.2.0", 7);
-  expect(receipts("rerun")).toMatchObject(exits(0, "reproduced with calc 1.2.0 instead of 1.1"));
+  expect(receipts("publish", "site")).toMatchObject(
+    exits(0, "reproduced with calc 1.2.0 instead of 1.1"),
+  );
   installCalc("1.3.0", 8);
+  expect(receipts("audit", "site", "--rerun")).toMatchObject(exits(1, "The rerun used calc 1.3.0"));
   expect(receipts("pull-request")).toMatchObject(exits(1, "used calc 1.3.0 instead of 1.1"));
-  expect(receipts("accept").status).toBe(0);
+  expect(receipts("accept")).toMatchObject({
+    status: 0,
+    output: expect.not.stringContaining("To accept"),
+  });
   expect(runs()[0]?.tools).toEqual([{ name: "calc", version: "1.3" }]);
   expect(read("accepted/demo/calc/stdout.txt")).toBe("8\n");
 });

@@ -8,6 +8,7 @@ import { Unavailable } from "../runs/requirements.ts";
 import { inParallel } from "../runs/rerun-all.ts";
 import { longestFirst } from "../runs/selection.ts";
 import { type Provided, programsOf } from "../runs/starting/provided.ts";
+import { toolChanges } from "../runs/tools.ts";
 import { problem } from "./published-copy.ts";
 import { rerunPublished } from "./rerun-published.ts";
 import { checkSignatures, type SignatureOptions } from "./signatures.ts";
@@ -138,7 +139,7 @@ async function auditRuns(
     try {
       const program = programs.of(run);
       const differing = await rerunPublished(place, run, { program, folder, requirements });
-      found.push(...differing);
+      found.push(...differing.map((each) => withToolChanges(each, run)));
       const outcome = differing.length === 0 ? "same    " : "NOT SAME";
       tell(`${run.materials.some(isWithheld) ? "withheld" : outcome} ${run.id}`);
     } catch (error) {
@@ -148,4 +149,11 @@ async function auditRuns(
     }
   }).finally(requirements.close);
   return { found: found.sort(byName), lacking };
+}
+
+/** Names the tools whose version differs from the recorded one, as a possible cause of another result. */
+function withToolChanges(found: Problem, run: Run): Problem {
+  if (found.kind !== "other result") return found;
+  const notes = toolChanges(run).map((change) => `The rerun used ${change}.`);
+  return { ...found, sentence: [found.sentence, ...notes].join(" ") };
 }

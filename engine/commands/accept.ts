@@ -10,7 +10,7 @@ import { writeAcceptReports } from "../ownership/reports.ts";
 import { acceptedFolder, manifestPath, reportsFolder } from "../project.ts";
 import { writeAccepted } from "../runs/accepted.ts";
 import type { Judged } from "../runs/compare.ts";
-import { explanation, progressLine } from "../runs/report.ts";
+import { explanation, findingsReport, progressLine } from "../runs/report.ts";
 import { rerunAll } from "../runs/rerun-all.ts";
 import type { Provided } from "../runs/starting/provided.ts";
 import { toolChanges } from "../runs/tools.ts";
@@ -58,7 +58,7 @@ export async function accept(
   }
   for (const { row, verdict, findings } of judged) {
     if (verdict === "unknown") say(`new: ${row.id}`);
-    else if (verdict !== "good") say(`\n${explanation({ row, verdict, findings })}`);
+    else if (verdict !== "good") say(`\n${findingsReport({ row, verdict, findings })}`);
   }
   const results = judged.flatMap(({ row }) => {
     const execution = executions.get(row.id);

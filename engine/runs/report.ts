@@ -65,9 +65,9 @@ export function progressLine({ row, exitCode, verdict }: Judged, width = 0): str
 }
 
 /** Explains for a terminal what is wrong with a run: each part, the places that differ, both digests. */
-export function explanation({ row, verdict, findings }: Judged): string {
-  const lines = [`${verdict}: ${row.id}`, `  ${typedCommand(row)}`];
-  for (const finding of findings) lines.push(...findingLines(finding));
+export function explanation(judged: Judged): string {
+  const { row, verdict, findings } = judged;
+  const lines = [findingsReport(judged)];
   const needsOtherFix = findings.some(
     (each) => each.part === "requires" || isAboutLineEndings(each),
   );
@@ -80,6 +80,12 @@ export function explanation({ row, verdict, findings }: Judged): string {
 /** Returns a finding as one sentence, such as `input a.csv differs from the accepted version`. */
 export function findingText({ part, name, message }: Finding): string {
   return `${partNames[part]} ${name} ${message}`;
+}
+
+/** Returns the explanation without the advice to accept. */
+export function findingsReport({ row, verdict, findings }: Judged): string {
+  const lines = [`${verdict}: ${row.id}`, `  ${typedCommand(row)}`];
+  return [...lines, ...findings.flatMap(findingLines)].join("\n");
 }
 
 function findingLines(finding: Finding): readonly string[] {
