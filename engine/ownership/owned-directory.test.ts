@@ -108,6 +108,17 @@ describe("a directory shared with the user", () => {
     expect(filesIn(top)["mine"]).toBe("mine");
   });
 
+  test("a user's file at the path of one that a killed process deleted is not restored", async () => {
+    write({ a: "1", b: "2" });
+    expect(await isKilledAfter(3, async () => void write({}, everything))).toBe(true);
+    expect(filesIn(base)).not.toHaveProperty("a");
+    plant(base, { a: "mine" });
+    const restoring = { ...directory(), mayRestore: (_: string, isWritten: boolean) => isWritten };
+    expect(() => changeFiles(restoring, { write: new Map([["a", Buffer.of()]]) })).toThrow(
+      "already exists",
+    );
+  });
+
   test("a truncated record is continued, and a user's file with its name is refused", () => {
     write({ a: "1" });
     fs.appendFileSync(directory().record, '["writing","ab');

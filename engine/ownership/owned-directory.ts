@@ -56,6 +56,7 @@ export function changeFiles(directory: OwnedDirectory, change: Change): readonly
     };
     // Adopted files are logged too, because the document that lists them may be replaced next.
     log([...adopted, ...digests.map((each): Line => ["writing", ...each])]);
+    log([...unchanged].map((name): Line => ["deleting", "", name]));
     deleteDrafts(base);
     for (const name of unchanged) deleteFile(base, name);
     for (const [name, bytes] of write) replaceFile(base, name, bytes);

@@ -5,19 +5,19 @@ import { parsedJson } from "../runs/differences.ts";
 
 // The record of the files that receipts wrote into one directory. It is a log with one JSON array per line. A file
 // is logged as `writing` before it appears and as `written` afterwards, so a killed process leaves no file
-// unrecorded. Lines are appended, so several processes can share a record.
+// unrecorded. A deletion is announced too. Lines are appended, so several processes can share a record.
 
 /** What is known about one owned path. */
 export type Entry = {
   /** The SHA-256 digests that the file may have if nobody else changed it. */
   readonly digests: readonly string[];
-  /** False if the write was announced but may never have happened. */
+  /** False if the file may be absent, so that only a digest can tell it from a new file of the user's. */
   readonly isWritten: boolean;
 };
 
-const lineSchema = z.tuple([z.enum(["writing", "written"]), z.string(), z.string()]);
+const lineSchema = z.tuple([z.enum(["writing", "written", "deleting"]), z.string(), z.string()]);
 
-/** A state, a digest and a path. */
+/** A state, a digest (empty for a deletion) and a path. */
 export type Line = z.infer<typeof lineSchema>;
 
 const header = "# receipts.owned/1: the files that receipts may replace or delete. Do not edit.\n";
@@ -42,6 +42,7 @@ export function readRecord(file: string): Map<string, Entry> | undefined {
 export function apply(entries: Map<string, Entry>, [state, digest, name]: Line): void {
   const { digests = [], isWritten = false } = entries.get(name) ?? {};
   if (state === "written") entries.set(name, { digests: [digest], isWritten: true });
+  else if (state === "deleting") entries.set(name, { digests, isWritten: false });
   else entries.set(name, { digests: [...new Set([...digests, digest])], isWritten });
 }
 
