@@ -21,7 +21,7 @@ const en = {
   sandbox: "Sandbox",
   sandboxes: {
     "bubblewrap+node":
-      "bubblewrap and Node’s permission model. The project and the home directory were hidden, except for the program itself.",
+      "bubblewrap and Node’s permission model. The project and the home directory were hidden, except for Node and the program.",
     bubblewrap:
       "bubblewrap. The project and the home directory were hidden, except for installed tools. System files were readable.",
     node: "Node’s permission model only. It limits file access through node:fs, but not through node:sqlite.",
@@ -103,7 +103,7 @@ const ja: typeof en = {
   sandbox: "サンドボックス",
   sandboxes: {
     "bubblewrap+node":
-      "bubblewrapとNodeのパーミッションモデル。プロジェクトとホームディレクトリは、プログラム本体を除いて見えない状態でした。",
+      "bubblewrapとNodeのパーミッションモデル。プロジェクトとホームディレクトリは、Nodeとプログラム本体を除いて見えない状態でした。",
     bubblewrap:
       "bubblewrap。プロジェクトとホームディレクトリは、インストール済みのツールを除いて見えない状態でした。システムのファイルは読み取れました。",
     node: "Nodeのパーミッションモデルのみ。node:fsによるファイルアクセスは制限されますが、node:sqliteは制限されません。",

@@ -23,7 +23,7 @@ export const english = {
   needs: "Requires",
   sandbox: "Sandbox",
   sandboxBoth:
-    "bubblewrap and Node’s permission model. The project and the home directory were hidden, except for the program itself.",
+    "bubblewrap and Node’s permission model. The project and the home directory were hidden, except for Node and the program.",
   sandboxBubblewrap:
     "bubblewrap. The project and the home directory were hidden, except for installed tools. System files were readable.",
   sandboxNode:

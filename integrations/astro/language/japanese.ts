@@ -26,7 +26,7 @@ export const japanese: Words = {
   needs: "必要なもの",
   sandbox: "サンドボックス",
   sandboxBoth:
-    "bubblewrapとNodeのパーミッションモデル。プロジェクトとホームディレクトリは、プログラム本体を除いて見えない状態でした。",
+    "bubblewrapとNodeのパーミッションモデル。プロジェクトとホームディレクトリは、Nodeとプログラム本体を除いて見えない状態でした。",
   sandboxBubblewrap:
     "bubblewrap。プロジェクトとホームディレクトリは、インストール済みのツールを除いて見えない状態でした。システムのファイルは読み取れました。",
   sandboxNode:
