@@ -5,6 +5,7 @@ import { executionSchema } from "./engine/execution.ts";
 import { historySchema } from "./engine/history.ts";
 import { firstManifestSchema, secondManifestSchema } from "./engine/manifest.ts";
 import { rerunReportSchema } from "./engine/rerun-report.ts";
+import { sandboxesSchema } from "./engine/sandboxes.ts";
 import { byName } from "./json/published-schema.ts";
 import { applicationsSchema } from "./ledger/application.ts";
 import { attemptsSchema, scriptSchema } from "./ledger/attempts.ts";
@@ -63,6 +64,7 @@ export const documentSchemas: ReadonlyMap<string, z.core.$ZodType> = byName([
   referenceSchema,
   relaySchema,
   rerunReportSchema,
+  sandboxesSchema,
   scriptSchema,
   settleUpSchema,
   statusSchema,

@@ -5,7 +5,7 @@ import { encodeWith } from "../json/encode-with.ts";
 export const sandboxSchema = z.enum(["bubblewrap+node", "bubblewrap", "node", "none"]);
 
 /** The sandbox of each executed run. It depends on the machine, so it is not a reproducible file. */
-const sandboxesSchema = z.strictObject({
+export const sandboxesSchema = z.strictObject({
   schema: z.literal("receipts.sandboxes/1"),
   runs: z.array(z.strictObject({ id: z.string(), sandbox: sandboxSchema })),
 });
