@@ -13,7 +13,8 @@ test.for(["/docs", "/receipts"])(
   async (base) => {
     const root = mkdtempSync(path.join(os.tmpdir(), "receipts-dev-"));
     onTestFinished(() => rmSync(root, { recursive: true, force: true }));
-    writeFileSync(path.join(root, "deploy-manifest.json"), "the manifest");
+    const manifest = { schema: "receipts.manifest/1", runs: [] };
+    writeFileSync(path.join(root, "deploy-manifest.json"), JSON.stringify(manifest));
     const config = { base, build: { format: "directory" }, trailingSlash: "ignore" } as AstroConfig;
     const settings = settingsOf({}, config, { root, artifacts: "artifacts", warn: expect.fail });
     const server = await createServer({
@@ -27,7 +28,7 @@ test.for(["/docs", "/receipts"])(
     const [origin] = (await server.listen()).resolvedUrls?.local ?? [];
     for (const prefix of ["", base]) {
       const response = await fetch(new URL(`${prefix}/receipts/deploy-manifest.json`, origin));
-      expect(await response.text()).toBe("the manifest");
+      expect(await response.json()).toEqual(manifest);
     }
   },
 );
