@@ -2,6 +2,7 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
 import { decodeManifest } from "@receipts/formats/engine/manifest.ts";
+import { decodeSandboxes, sandboxesName } from "@receipts/formats/engine/sandboxes.ts";
 import type { Execution } from "receipts/runs/index.ts";
 import { saveShard, sha256 } from "receipts/runs/index.ts";
 import { afterAll, describe, expect, test } from "vitest";
@@ -147,8 +148,11 @@ describe("what was accepted", () => {
 
     const before = decodeManifest(readFileSync(inCopy("deploy-manifest.json"), "utf8"));
     const executions = new Map<string, Execution>();
+    const sandboxes = decodeSandboxes(
+      readFileSync(path.join(root, "artifacts", sandboxesName), "utf8"),
+    );
     for (const run of before.runs.filter(({ id }) => !here.includes(id))) {
-      executions.set(run.id, await acceptedExecution(run));
+      executions.set(run.id, { ...(await acceptedExecution(run)), sandbox: sandboxes.get(run.id) });
     }
     await saveShard(inCopy("build/shards/others"), { executions, before });
   });
