@@ -115,6 +115,9 @@ function forgetChild(child: ChildProcess): void {
   }
 }
 
+/** A complete FATAL line, except the one that only refuses a client that connected too early. */
+const startFailure = /FATAL(?!:\s+the database system is starting up).*\n/;
+
 function ready(server: ChildProcess, program: string): Promise<void> {
   let log = "";
   let isReady = false;
@@ -126,7 +129,7 @@ function ready(server: ChildProcess, program: string): Promise<void> {
       log += bytes.toString("utf8");
       isReady = log.includes("ready to accept connections");
       if (isReady) resolve();
-      else if (/^.*FATAL/m.test(log)) server.stdin?.end();
+      else if (startFailure.test(log)) server.stdin?.end();
     });
   });
 }
