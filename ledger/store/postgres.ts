@@ -1,13 +1,11 @@
 import { createHash } from "node:crypto";
-import { existsSync } from "node:fs";
-import { homedir, userInfo } from "node:os";
+import { connectAsPsql, isDirect } from "@receipts/postgres/connect.ts";
 import pg from "pg";
 import type { Client } from "../types.ts";
 import { appRoles } from "./app-role.ts";
 import type { Database, Session, SqlParameter, TransactionMode } from "./database.ts";
 import { TRANSACTION_START } from "./database.ts";
 import { asIs, exactNumeric, exactRow } from "./exact-row.ts";
-import { addressesFor, wantsNoTls } from "./server-address.ts";
 import { SQL_STATE, sqlStateOf } from "./sql-state.ts";
 import { within } from "./within.ts";
 
@@ -41,20 +39,8 @@ const PATIENCE = "set local idle_in_transaction_session_timeout = '60s'";
  * Connects to PostgreSQL 15 or newer, reading the address as psql does (`postgres://user@host/database`, or
  * with `?host=/folder` over a socket). Throws when it cannot be reached.
  */
-export async function openPostgres(url: string): Promise<Database> {
-  const [first = url, ...others] = addressesFor(url, {
-    environment: process.env,
-    exists: existsSync,
-    home: homedir(),
-    user: () => userInfo().username,
-  });
-  try {
-    return await openAt(first);
-  } catch (error) {
-    const [second] = others;
-    if (second === undefined || !wantsNoTls(error)) throw error;
-    return openAt(second);
-  }
+export function openPostgres(url: string): Promise<Database> {
+  return connectAsPsql(url, openAt);
 }
 
 async function openAt(connectionString: string): Promise<Database> {
@@ -217,12 +203,6 @@ async function withClient<Result>(
     client.release(broken || isStale);
     throw error;
   }
-}
-
-/** Returns false behind a pooler, whose greeting has a process id that is not the backend's. */
-async function isDirect(client: pg.PoolClient): Promise<boolean> {
-  const { rows } = await client.query<{ pid: unknown }>("select pg_backend_pid() as pid");
-  return "processID" in client && client.processID === rows[0]?.pid;
 }
 
 /** Names a prepared statement by the digest of its text, so that names cannot clash on a shared connection. */

@@ -1,11 +1,11 @@
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
+import { addressesFor } from "@receipts/postgres/server-address.ts";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { freePort } from "../../scripts/free-port.ts";
 import type { Server } from "../../scripts/servers/postgres.ts";
 import { installations, ownFolder, startServer } from "../../scripts/servers/postgres.ts";
 import { openPostgres } from "./postgres.ts";
-import { addressesFor } from "./server-address.ts";
 
 const debian = "/var/run/postgresql/.s.PGSQL.5432";
 const prefer = "sslmode=prefer&uselibpqcompat=true";
