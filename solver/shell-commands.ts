@@ -26,6 +26,17 @@ const state = {
   reads: true,
 } as const;
 
+/** Flags that describe the user's tables. */
+const layout = {
+  keyColumn: { takes: "name", about: "the column that contains the keys of the balances" },
+  balanceColumn: { takes: "name", about: "the column that contains the balances" },
+  scale: {
+    takes: "n",
+    about: "decimal places of amounts and balances: with 2, 12.50 is 1250 units",
+    whole: [0, 18],
+  },
+} as const;
+
 const tables = () => import("./admission/tables.ts");
 
 /** Extends the pages' `admit` with tables, states and compact results. */
@@ -69,6 +80,7 @@ the handlers drift from the specification; 2 could not run, and no result was wr
       about: "save the balances after the write to this file",
       writes: true,
     },
+    ...layout,
     compact: { about: "write a compact result, about the size of the batch" },
   },
   run: async (given, world) =>

@@ -15,6 +15,9 @@ type Options = {
   readonly carry: string | undefined;
   readonly state?: string | undefined;
   readonly nextState?: string | undefined;
+  readonly keyColumn?: string | undefined;
+  readonly balanceColumn?: string | undefined;
+  readonly scale?: number | undefined;
   readonly compact?: boolean;
   readonly tables?: Submission["tables"];
   readonly searchBound: number;

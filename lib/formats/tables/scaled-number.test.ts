@@ -1,0 +1,50 @@
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { scaledNumber, scaledText } from "./scaled-number.ts";
+
+test.each([
+  ["12,50", 2, 1250n],
+  ["1.234,56", 2, 123456n],
+  ["1,234.5", 2, 123450n],
+  ["1,00,000", 2, 10000000n],
+  ["４，８００", 0, 4800n],
+  ["-0.05", 2, -5n],
+  ["(5)", 2, -500n],
+  ["12.5000", 2, 1250n],
+  ["12.000", 0, 12000n],
+  ["1,234", 2, 123400n],
+  ["10.000", 3, 10000n],
+  ["1,234,567", 3, 1234567000n],
+  ["0,125", 3, 125n],
+  ["90071992547409931.01", 2, 9007199254740993101n],
+])("%s at scale %i is %s units", (text, scale, units) => {
+  expect(scaledNumber(text, { scale })).toEqual({ ok: true, units });
+});
+
+test.each([
+  ["1,200", 3, { code: "ambiguous", readings: ["1.2", "1200"] }],
+  ["-１０，０００", 4, { code: "ambiguous", readings: ["-10", "-10000"] }],
+  ["0.125", 2, { code: "decimals", plain: "0.125" }],
+  ["12,5", 0, { code: "decimals", plain: "12.5" }],
+  ["1,23,4", 2, { code: "malformed" }],
+  ["", 2, { code: "malformed" }],
+])("%j at scale %i is refused", (text, scale, problem) => {
+  expect(scaledNumber(text, { scale })).toEqual({ ok: false, ...problem });
+});
+
+test("a known decimal mark takes precedence over the scale", () => {
+  expect(scaledNumber("12.000", { scale: 0, point: "." })).toEqual({ ok: true, units: 12n });
+  expect(scaledNumber("1.200", { scale: 3, point: "," })).toEqual({ ok: true, units: 1200000n });
+  expect(scaledNumber("1.234", { scale: 2, point: "." })).toMatchObject({ code: "decimals" });
+});
+
+test("a written number is read back unchanged at every scale and with every mark", () => {
+  const units = fc.oneof(fc.bigInt(-999_999n, 999_999n), fc.bigInt(-(10n ** 30n), 10n ** 30n));
+  const format = fc.record({ scale: fc.nat(6), point: fc.constantFrom(".", ",", undefined) });
+  fc.assert(
+    fc.property(units, format, (value, used) => {
+      expect(scaledNumber(scaledText(value, used), used)).toEqual({ ok: true, units: value });
+    }),
+    { numRuns: 500 },
+  );
+});
