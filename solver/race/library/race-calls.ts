@@ -162,6 +162,8 @@ function judgeOf(
   const connection: Connection = {
     query: (query) => observer.query(query),
     isInTransaction: () => false,
+    number: 0,
+    onNotice: () => undefined,
     release: () => undefined,
   };
   const db = poolOf(async () => connection, 1);

@@ -44,6 +44,8 @@ export type Session = {
   readonly state: () => SessionState;
   /** Called with the name of the lock that the statement waits for, after the server's deadlock check. */
   onWait: (lock: string) => void;
+  /** Called with each notice above the level LOG, which an application does not receive by default. */
+  onNotice: (notice: unknown) => void;
   readonly close: () => Promise<void>;
 };
 
@@ -154,11 +156,15 @@ export async function openSession(place: DatabaseAddress): Promise<Session> {
     },
     state: () => state,
     onWait: () => undefined,
+    onNotice: () => undefined,
     close: () => client.end(),
   };
   client.on("notice", ({ routine, message = "" }) => {
     const lock = routine === "ProcSleep" && / still waiting for (.*) after /.exec(message)?.[1];
     if (lock) session.onWait(lock);
+  });
+  client.on("notice", (notice) => {
+    if (notice.severity !== "LOG") session.onNotice(notice);
   });
   return session;
 }

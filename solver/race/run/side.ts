@@ -6,13 +6,26 @@ export type Connection = {
   /** Resolves with the driver's own result, when it is this statement's turn. */
   readonly query: (query: pg.QueryConfig) => Promise<unknown>;
   readonly isInTransaction: () => boolean;
-  readonly release: () => void;
+  /** Identifies the session among those of its side. A released session keeps its state. */
+  readonly number: number;
+  /** Sets the listener for the session's notices. */
+  readonly onNotice: (listener: (notice: unknown) => void) => void;
+  /** Frees the pool slot. With `isClosed`, the session is not used again in this order. */
+  readonly release: (isClosed?: boolean) => void;
+};
+
+/** Scheduler functions for a call that does more than send statements. */
+export type Controls = {
+  /** Resolves in a turn of its own, which depends on every other turn. It needs no pool slot. */
+  readonly step: (name: string) => Promise<void>;
+  /** Marks the call as running, or as waiting for another call in the same process. */
+  readonly setAtWork: (isAtWork: boolean) => void;
 };
 
 /** One side of a race: its code asks for connections, sends statements, and ends. */
 export type Call = {
   readonly name: string;
-  readonly run: (connect: () => Promise<Connection>) => Promise<unknown>;
+  readonly run: (connect: () => Promise<Connection>, controls: Controls) => Promise<unknown>;
 };
 
 /** A statement that the code has sent and that has no answer yet. */

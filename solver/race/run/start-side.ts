@@ -1,7 +1,8 @@
 import type pg from "pg";
+import { stepText } from "../step-text.ts";
 import type { Bell } from "./bell.ts";
 import type { Session } from "./session.ts";
-import { Abandoned, type Call, isBegin, type Side } from "./side.ts";
+import { Abandoned, type Call, type Connection, isBegin, type Side } from "./side.ts";
 import { giveSlot, type Slots, takeSlot } from "./slots.ts";
 import type { World } from "./world.ts";
 
@@ -49,32 +50,45 @@ export function startSide(
     begun.set(session, query.text);
     return delivery.result;
   };
-  const connect = async () => {
-    refuse();
-    await takeSlot(slots, (isAtWork) => {
-      side.isAtWork = isAtWork;
-      bell.ring();
-    });
+  const setAtWork = (isAtWork: boolean) => {
+    side.isAtWork = isAtWork;
+    bell.ring();
+  };
+  const takeSession = async () => {
     refuse();
     let number = 0;
     while (inUse.has(number)) number += 1;
     inUse.add(number);
-    const session = world.sessions[place]?.[number] ?? (await world.openSession(place));
+    return { number, session: world.sessions[place]?.[number] ?? (await world.openSession(place)) };
+  };
+  const connect = async (): Promise<Connection> => {
+    refuse();
+    await takeSlot(slots, setAtWork);
+    const { number, session } = await takeSession();
     return {
-      query: (query: pg.QueryConfig) => ask(session, query),
+      query: (query) => ask(session, query),
       isInTransaction: () => session.state() !== "none",
-      release: () => {
-        inUse.delete(number);
+      number,
+      onNotice: (listener) => {
+        session.onNotice = listener;
+      },
+      release: (isClosed = false) => {
+        if (!isClosed) inUse.delete(number);
         giveSlot(slots);
       },
     };
+  };
+  const step = async (name: string) => {
+    const { number, session } = await takeSession();
+    await ask(session, { text: stepText(name) });
+    inUse.delete(number);
   };
   const end = (ended: Side["ended"]) => {
     side.ended = ended;
     side.isAtWork = false;
     bell.ring();
   };
-  const run = async () => call.run(connect);
+  const run = async () => call.run(connect, { step, setAtWork });
   void run().then(
     (returned) => end({ ok: true, returned }),
     (thrown: unknown) => end({ ok: false, thrown }),

@@ -4,14 +4,15 @@ import type { Order } from "./take-turn.ts";
 /** Returns what each stuck side waits for. These are deadlocks that the server cannot detect. */
 export async function explainStuck(
   { world, sides }: Order,
-  { max }: Slots,
+  { max, queue }: Slots,
 ): Promise<readonly string[]> {
   const told: string[] = [];
   for (const { name, requests, ended } of sides) {
     const [waiting] = requests;
     if (waiting === undefined) {
       if (ended === undefined) {
-        told.push(`${name} is waiting for a connection: the pool (size ${max}) is exhausted`);
+        const what = `a connection: the pool (size ${max}) is exhausted`;
+        told.push(`${name} is waiting for ${queue.length > 0 ? what : "another call"}`);
       }
       continue;
     }

@@ -1,3 +1,4 @@
+import { isStep } from "../step-text.ts";
 import { type Part, partOf, type Touched, touchedBy, untouched } from "./footprint.ts";
 import type { Session } from "./session.ts";
 import type { Request, Side } from "./side.ts";
@@ -52,7 +53,11 @@ export function watchOrder(order: Order): Watch {
         partOf(
           place,
           { before: before.get(session) ?? untouched, after: after.get(session) ?? untouched },
-          { isRefused: refused.has(place), isDeferring: world.schema.isDeferring },
+          {
+            // Like a failed statement, an explicit step has an unknown footprint.
+            isRefused: refused.has(place) || isStep(request.query.text),
+            isDeferring: world.schema.isDeferring,
+          },
         ),
       );
       const isOver = [...acted.keys()].some((session) => session.state() !== "open");

@@ -1,0 +1,13 @@
+// An explicit step is scheduled as a statement that consists of a comment, so the server does nothing.
+
+const prefix = "-- step: ";
+
+/** Returns the statement that represents an explicit step. */
+export function stepText(name: string): string {
+  return `${prefix}${name.replace(/[\s\0]+/g, " ")}`;
+}
+
+/** Returns whether a statement is an explicit step. Its effects are outside the database, and unknown. */
+export function isStep(text: string): boolean {
+  return text.startsWith(prefix) && !/[\n\r]/.test(text);
+}
