@@ -1,9 +1,13 @@
+import {
+  applyEdits,
+  type Edit,
+  type Link,
+  linkTarget,
+  outlineOf,
+} from "@receipts/formats/site/markdown-outline.ts";
 import GithubSlugger from "github-slugger";
-import { type Link, linkTarget, outlineOf, type Span } from "./markdown-outline.ts";
 
 type Page = { readonly file: string; readonly text: string };
-
-type Edit = Span & { readonly text: string };
 
 /** For each page, the anchor in the README of each of its anchors. The empty anchor is the top of the page. */
 type Anchors = ReadonlyMap<string, ReadonlyMap<string, string>>;
@@ -64,13 +68,4 @@ function relink(
   // GitHub redirects blob/ to tree/ for a directory.
   const location = encodeURI(`blob/HEAD/${target.file}${fragment}`);
   return [{ start, end, text: `[${label}](${repository}/${location})` }];
-}
-
-function applyEdits(text: string, edits: readonly Edit[]): string {
-  return edits
-    .toSorted((a, b) => b.start - a.start)
-    .reduce(
-      (edited, edit) => edited.slice(0, edit.start) + edit.text + edited.slice(edit.end),
-      text,
-    );
 }

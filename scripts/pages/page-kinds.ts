@@ -12,6 +12,7 @@ export const pageKinds: readonly string[] = [
   "en/demos/ledger-live/",
   "ja/demos/races/",
   "en/demos/anomalies/",
+  "en/docs/race/",
   "en/notes/how-the-ledger-works/",
   "en/audit/",
   "en/runs/admission/escrow/",

@@ -5,6 +5,8 @@ export type TreeNode = {
   readonly tagName?: string;
   readonly value?: string;
   readonly position?: { readonly start: { readonly line: number; readonly column: number } };
+  /** The language of a code block. */
+  lang?: string | null | undefined;
   attributes?: TreeAttribute[];
   properties?: Record<string, unknown>;
   children?: TreeNode[];

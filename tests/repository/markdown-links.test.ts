@@ -1,7 +1,7 @@
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
+import { linkTarget, type Outline, outlineOf } from "@receipts/formats/site/markdown-outline.ts";
 import { expect, test } from "vitest";
-import { linkTarget, type Outline, outlineOf } from "../../scripts/pack/markdown-outline.ts";
 
 /** Returns the relative links in `pages` whose file is not among `files`, or whose heading does not exist. */
 function brokenLinks(pages: ReadonlyMap<string, Outline>, files: readonly string[]): string[] {

@@ -106,7 +106,7 @@ describe("pages", () => {
     const kana = "[\\p{Script=Hiragana}\\p{Script=Katakana}\\p{Script=Han}。、]";
     const gap = new RegExp(`${kana}\\n\\s*${kana}`, "u");
     for (const { address, html } of pages.filter((page) => languageOf(page) === "ja")) {
-      const prose = html.replaceAll(/<pre[\s\S]*?<\/pre>/g, "");
+      const prose = html.replaceAll(/<(pre|code)\b[\s\S]*?<\/\1>/g, "");
       expect(prose.match(gap)?.[0], address).toBeUndefined();
       expect(prose.match(/\*\*/)?.[0], `${address} shows its Markdown`).toBeUndefined();
     }

@@ -2,7 +2,7 @@ import type { CDPSession, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { objectionsInBothColours } from "../../scripts/pages/axe.ts";
 import type { MadePage } from "../../scripts/pages/made-pages.ts";
-import { lastingPages } from "../support/built-site.ts";
+import { base, lastingPages } from "../support/built-site.ts";
 import { openedSite } from "./support/opened-site.ts";
 import { ownTab, resizePage, sharedTab } from "./support/shared-tab.ts";
 
@@ -29,6 +29,8 @@ const kinds = [
   ["bench", "ja/bench/"],
   ["source", "en/sources/content/demos/admission/ledger.bosatsu/"],
   ["source", "ja/sources/content/demos/admission/ledger.bosatsu/"],
+  ["quick start", "ja/docs/race/"],
+  ["untranslated guide", "ja/docs/evenly/commands/"],
   ["library", "en/library/"],
   ["package", "ja/library/bosatsu/predef/"],
   ["missing", "en/nowhere/"],
@@ -118,13 +120,15 @@ async function excessAt(session: CDPSession, width: number): Promise<number> {
 }
 
 /**
- * Every page that stays; of those that show a file, which one template makes, the ones in Japanese of one folder.
+ * Every page except redirects. Source pages and documentation each come from one template, so only a few of them
+ * are visited.
  */
 function visited(): readonly MadePage[] {
-  return lastingPages().filter(
-    ({ address }) =>
-      !address.includes("/sources/") || address.includes("/ja/sources/content/demos/admission/"),
-  );
+  return lastingPages().filter(({ address }) => {
+    const path = address.slice(base.length);
+    if (/^\w+\/docs\//.test(path)) return kinds.some(([, kind]) => kind === path);
+    return !path.includes("/sources/") || path.startsWith("ja/sources/content/demos/admission/");
+  });
 }
 
 const widths = [1280, 390, 320];

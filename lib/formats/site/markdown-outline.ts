@@ -5,7 +5,9 @@ type Root = ReturnType<typeof fromMarkdown>;
 type Node = Root | Root["children"][number];
 
 /** A range of offsets in a Markdown text. */
-export type Span = { readonly start: number; readonly end: number };
+type Span = { readonly start: number; readonly end: number };
+
+export type Edit = Span & { readonly text: string };
 
 type Heading = Span & {
   readonly depth: number;
@@ -60,6 +62,16 @@ export function linkTarget(
   if (URL.canParse(url) || url.startsWith("//")) return undefined;
   const { pathname, hash } = new URL(url, `file:///${page}`);
   return { file: decodeURIComponent(pathname.slice(1)), anchor: decodeURIComponent(hash.slice(1)) };
+}
+
+/** Replaces ranges of a text. The ranges must not overlap. */
+export function applyEdits(text: string, edits: readonly Edit[]): string {
+  return edits
+    .toSorted((a, b) => b.start - a.start)
+    .reduce(
+      (edited, edit) => edited.slice(0, edit.start) + edit.text + edited.slice(edit.end),
+      text,
+    );
 }
 
 function* descendants(node: Node): Generator<Node> {

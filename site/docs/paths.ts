@@ -1,0 +1,38 @@
+import type { Language } from "../i18n/language.ts";
+
+/** The documentation's index. Its lists are the sidebar. */
+export const indexFile = "docs/README.md";
+
+/** Files outside docs/ that are documentation pages too, with their paths. */
+export const projectFiles: ReadonlyMap<string, string> = new Map([
+  ["ARCHITECTURE.md", "docs/architecture"],
+  ["CHANGELOG.md", "docs/changelog"],
+  ["CONTRIBUTING.md", "docs/contributing"],
+  ["LICENSE", "docs/license"],
+]);
+
+/**
+ * Returns the site path, without the language, of a repository file, or undefined if it has no page. A directory's
+ * README.md or quick-start.md is the page of the directory, and a translation has the path of its original.
+ */
+export function pathOfFile(file: string): string | undefined {
+  const concept = /^content\/notes\/\w+\/([^/]+)\.mdx$/.exec(file)?.[1];
+  if (concept !== undefined) return `notes/${concept}`;
+  if (!/^docs\/.*\.md$/.test(file)) return projectFiles.get(file);
+  return originalOf(file).replace(/(?:\/README|\/quick-start)?\.md$/, "");
+}
+
+/** Returns the English file that a file in docs/ja/ translates. Other files are returned unchanged. */
+export function originalOf(file: string): string {
+  return file.replace(/^docs\/ja\//, "docs/");
+}
+
+/** Returns where the translation of an English file would be. */
+export function translationOf(file: string, language: Language): string {
+  return language === "en" ? file : file.replace(/^docs\//, `docs/${language}/`);
+}
+
+/** Returns the published Markdown twin of a page, relative to the site's base. */
+export function twinFile(language: Language, path: string): string {
+  return `${language}/${path}.md`;
+}

@@ -1,0 +1,59 @@
+import { createMarkdownProcessor, type MarkdownHeading } from "@astrojs/markdown-remark";
+import remarkCjkFriendly from "remark-cjk-friendly";
+import { codeLanguages, codeTheme, codeTransformers } from "../highlight/code.ts";
+import { scrollableTables } from "../markdown/scrollable-tables.ts";
+import { type TreeNode, walk } from "../markdown/tree.ts";
+
+export type Rendered = {
+  /** Everything below the title. */
+  readonly html: string;
+  readonly headings: readonly MarkdownHeading[];
+  /** The first sentence of the first paragraph, as plain text. */
+  readonly description: string;
+};
+
+/** Each further grammar would slow the build down for a single block. */
+const highlighted = new Set(["sh", "ts", "json", "sql", "bosatsu"]);
+
+// Unlike posts, documentation may contain digits, and `--flag` must not become a dash.
+const processor = createMarkdownProcessor({
+  smartypants: false,
+  remarkPlugins: [remarkCjkFriendly, () => prepare],
+  rehypePlugins: [scrollableTables],
+  shikiConfig: {
+    langs: codeLanguages,
+    theme: codeTheme,
+    transformers: codeTransformers,
+    wrap: null,
+  },
+});
+
+/** Renders GitHub Markdown. The layout shows the title, so the first heading is left out. */
+export async function renderMarkdown(markdown: string): Promise<Rendered> {
+  const frontmatter = { description: "" };
+  const { code, metadata } = await (await processor).render(markdown, { frontmatter });
+  return { html: code, headings: metadata.headings, description: frontmatter.description };
+}
+
+function prepare(
+  tree: TreeNode,
+  file: { readonly data: { astro?: { frontmatter?: Record<string, unknown> } } },
+): void {
+  const [title, ...blocks] = tree.children ?? [];
+  const body = title?.type === "heading" ? blocks : (tree.children ?? []);
+  tree.children = body.filter(({ type, value }) => !(type === "html" && value?.startsWith("<!--")));
+  walk(tree, (node) => {
+    if (node.type !== "code") return undefined;
+    const language = node.lang === "js" ? "ts" : node.lang;
+    node.lang = highlighted.has(language ?? "") ? language : "plaintext";
+    return false;
+  });
+  const paragraph = tree.children.find(({ type }) => type === "paragraph");
+  const text = paragraph === undefined ? "" : textOf(paragraph).replaceAll(/\s+/g, " ");
+  const description = /^.*?(?:\.(?= |$)|。)/.exec(text)?.[0] ?? text;
+  Object.assign(file.data.astro?.frontmatter ?? {}, { description });
+}
+
+function textOf(node: TreeNode): string {
+  return node.value ?? (node.children ?? []).map(textOf).join("");
+}

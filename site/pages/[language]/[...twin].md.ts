@@ -1,0 +1,17 @@
+import type { APIRoute } from "astro";
+import { twinsIn } from "../../docs/twins.ts";
+import { languages } from "../../i18n/language.ts";
+
+export async function getStaticPaths() {
+  const routes = languages.map(async (language) =>
+    (await twinsIn(language)).map(({ path, text }) => ({
+      params: { language, twin: path },
+      props: { text },
+    })),
+  );
+  return (await Promise.all(routes)).flat();
+}
+
+/** Serves the Markdown twin of a documentation page. */
+export const GET: APIRoute<{ text: string }> = ({ props }) =>
+  new Response(props.text, { headers: { "content-type": "text/markdown; charset=utf-8" } });
