@@ -40,7 +40,18 @@ const longest = [
   "tests/programs/schedules.test.ts",
 ];
 
-const gone = longest.filter((name) => !existsSync(path.join(import.meta.dirname, name)));
+/** Slow tests of rarely changed paths. `npm test` skips these files unless `TEST_ALL` is set or they are named. */
+const nightly = [
+  "tests/deploy/author.test.ts",
+  "tests/packages/from-git.test.ts",
+  "tests/site/firefox.test.ts",
+  "tests/site/zoom.test.ts",
+];
+const leftOut = process.env["TEST_WITHOUT_NIGHTLY"] === "1" ? nightly : [];
+
+const gone = [...longest, ...nightly].filter(
+  (name) => !existsSync(path.join(import.meta.dirname, name)),
+);
 if (gone.length > 0) throw new Error(`vitest.config.ts: no such test: ${gone.join(", ")}`);
 
 /**
@@ -104,7 +115,7 @@ function inNode(name: string, folders: string): TestProjectInlineConfiguration {
     test: {
       name,
       include: [`${folders}/**/*.test.ts`],
-      exclude: ["**/node_modules/**", ...throughVite],
+      exclude: ["**/node_modules/**", ...throughVite, ...leftOut],
       experimental: { viteModuleRunner: false, nodeLoader: false },
     },
   };

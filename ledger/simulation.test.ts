@@ -11,7 +11,8 @@ import { ledgersOn } from "./testing/fresh-ledger.ts";
 import { wrongWithLedger } from "./testing/judge.ts";
 import { simulate, simulateGroup } from "./testing/simulate.ts";
 
-const SEEDS = 150;
+/** The nightly workflow runs many more, through `npm run simulate`. */
+const SEEDS = 45;
 const [installation] = await installations();
 const server = installation === undefined ? undefined : await startServer(installation);
 afterAll(() => server?.stop());

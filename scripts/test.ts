@@ -66,7 +66,11 @@ async function testEverything(args: readonly string[]): Promise<number> {
     complain("test: the site could not be built, so the tests were stopped.");
     return built.status;
   }
-  const env = { CHROME_PATH: requireChromium(), FIREFOX_PATH: findBrowser(firefox) ?? "" };
+  const env = {
+    CHROME_PATH: requireChromium(),
+    FIREFOX_PATH: findBrowser(firefox) ?? "",
+    TEST_WITHOUT_NIGHTLY: isWhole && process.env["TEST_ALL"] === undefined ? "1" : "",
+  };
   const late = runTests("test-report", isWhole ? ["--project=others"] : args, { env });
   return summarise(await Promise.all([...early, late]), forbidsSkips(process.env, args));
 }

@@ -119,6 +119,8 @@ jobs:
         env:
           PACKAGE: ${{ matrix.package }}
       - run: PATH="$RUNNER_TEMP/tools/bin:$PATH" npm test
+        env:
+          TEST_ALL: "1"
 
   simulation:
     runs-on: ubuntu-24.04
