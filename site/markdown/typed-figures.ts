@@ -14,6 +14,7 @@ const notFigures = [
   /\bSHA-256\b/g,
   /\bUTF-8\b/g,
   /\bint64\b/g,
+  /\bUUIDv7\b/g,
 ];
 
 /**

@@ -159,6 +159,9 @@ const before = {
     "first-the-lock-then-everything-else",
     "breaking-it",
     "throwing-the-balances-away",
+    "nobody-writes-the-balance",
+    "three-guards-keep-the-sum-at-zero",
+    "the-lock-comes-before-the-id",
     "what-this-does-not-show",
   ],
   "ja/blog/the-append-only-ledger/": [
