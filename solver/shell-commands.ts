@@ -235,8 +235,9 @@ The file is plain SQL, which psql can also run. Marker comments divide it into s
   select stock >= 0 from products;
 
 /*stock*/1 is replaced by the value of the column stock that this transaction read earlier; the 1 is a
-placeholder. In a rule, /*ana.stock*/1 is the value that ana read. Without a rule, an interleaving fails if
-its outcome matches no serial order.
+placeholder. In a rule, /*ana.stock*/1 is the value that ana read. A rule is broken if any row is false.
+Without a rule, an interleaving fails if no serial order has its outcome or its errors; a serialization
+failure is reported as needing a retry. The setup may be the output of pg_dump.
 
 yichus starts a temporary server and connects to no other. PostgreSQL 15 or newer must be installed; set
 POSTGRES_BINDIR to choose an installation.
@@ -247,7 +248,8 @@ Examples:
   yichus race last-ticket.sql --level all --expect race.json
 
 Exit codes: 0 no interleaving breaks a rule, or the counts match --expect; 1 an interleaving breaks a rule,
-the counts differ from --expect, or the race is undecided; 2 could not run, and no result was written.`,
+--strict finds a database error, the counts differ from --expect, or the race is undecided; 2 could not run,
+and no result was written.`,
   operands: {
     file: { about: "SQL file with the setup, transactions and rules", reads: true },
   },
@@ -264,6 +266,7 @@ the counts differ from --expect, or the race is undecided; 2 could not run, and 
       about: "an earlier result whose counts must match",
       reads: true,
     },
+    strict: { about: "also fail when a transaction ends in a database error, such as a deadlock" },
     runs: {
       takes: "n",
       about: "run at most this many interleavings per isolation level",

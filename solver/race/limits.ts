@@ -11,3 +11,6 @@ export const statementMsMax = 60_000;
 
 /** The most retries that a transaction in a file may ask for. */
 export const retriesMax = 100;
+
+/** How long a call must be silent, with no timer or I/O of its own, before it is taken to wait for another call. */
+export const blockedMsMin = 1000;

@@ -4,9 +4,9 @@ import { exploreEach } from "./explore/each-order.ts";
 import type { Explored, Run } from "./explore/graph.ts";
 import { compareTurns, type Varying } from "./explore/varying.ts";
 import { type RanOrder, runOrder, type TakenTurn } from "./run/run-order.ts";
-import { isFromServer } from "./run/session.ts";
 import type { Call } from "./run/side.ts";
 import type { World } from "./run/world.ts";
+import { sqlStateOf } from "./sql-state.ts";
 
 /** Returns the indexes of the rules that an order breaks. */
 export type Judge = (ran: RanOrder) => Promise<readonly number[]>;
@@ -77,6 +77,9 @@ function endOf(ended: RanOrder["ended"][number]): RaceEnd["ends"][number] {
   if (ended === undefined) return "waits";
   if (ended.ok) return "ok";
   const { thrown } = ended;
-  if (isFromServer(thrown)) return thrown.code;
-  return thrown instanceof Error ? thrown.message : String(thrown);
+  const code = sqlStateOf(thrown);
+  if (code !== undefined) return code;
+  const message = thrown instanceof Error ? thrown.message : String(thrown);
+  // A message must not pass for one of the other ends.
+  return /^(ok|waits|[0-9A-Z]{5})$/.test(message) ? `"${message}"` : message;
 }

@@ -12,7 +12,7 @@ import { RaceProblem } from "./problem.ts";
 import { raceFile } from "./race-transactions.ts";
 import { differencesFrom } from "./report/compare.ts";
 import { raceText } from "./report/text.ts";
-import { holdsAt } from "./result/outcomes.ts";
+import { hasErrors, passes } from "./result/errors.ts";
 import { useServer } from "./server/use-server.ts";
 
 export type Level = RaceLevel["level"];
@@ -22,6 +22,8 @@ export type RaceOptions = {
   readonly runs: number;
   readonly result?: string | undefined;
   readonly expect?: string | undefined;
+  /** Whether a database error fails the race although the rules hold. */
+  readonly strict?: boolean;
   readonly format: "text" | "json";
 };
 
@@ -57,11 +59,12 @@ export async function raceTask(
   }
   const json = encodeRace(raced);
   if (options.result !== undefined && !world.write(options.result, json)) return 2;
-  world.out(options.format === "json" ? json : raceText(raced, world.width));
-  if ("faults" in asked || asked.earlier === undefined) return raced.levels.every(holdsAt) ? 0 : 1;
+  const { strict = false } = options;
+  world.out(options.format === "json" ? json : raceText(raced, world.width, strict));
+  if ("faults" in asked || asked.earlier === undefined) return passes(raced, strict) ? 0 : 1;
   const differences = differencesFrom(asked.earlier, raced);
   for (const each of differences) world.error(`${options.expect}: ${each}.\n`);
-  return differences.length === 0 ? 0 : 1;
+  return differences.length === 0 && !(strict && hasErrors(raced)) ? 0 : 1;
 }
 
 type Faults = { readonly faults: readonly string[] };
@@ -79,6 +82,9 @@ function readInputs(path: string, { expect }: RaceOptions, world: RaceWorld): In
   const parsed = parseRaceFile(source.text);
   if (!parsed.ok) {
     return { faults: parsed.problems.map(({ line, message }) => `${path}:${line}: ${message}.`) };
+  }
+  for (const { line, message } of parsed.warnings) {
+    world.error(`${path}:${line}: warning: ${message}.\n`);
   }
   const earlier = expect === undefined ? undefined : readRace(expect, world);
   if (earlier?.ok === false) return { faults: [earlier.fault] };

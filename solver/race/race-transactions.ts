@@ -1,14 +1,15 @@
 import type { Race, RaceLevel } from "@receipts/formats/solver/race.ts";
 import type { Varying } from "./explore/varying.ts";
-import { fillMarks } from "./file/marks.ts";
-import { callOf, type Read } from "./file/program.ts";
+import { refuseIfNothingCommits } from "./file/commits.ts";
+import { callOf, readTypeNames } from "./file/program.ts";
 import type { RaceFile } from "./file/race-file.ts";
-import { RaceProblem } from "./problem.ts";
-import { type Judge, raceLevel } from "./race-level.ts";
+import { rulesJudge } from "./file/rules.ts";
+import { loadSetup } from "./load-setup.ts";
+import { raceLevel } from "./race-level.ts";
 import { writeRace } from "./result/write-race.ts";
-import { type DatabaseAddress, inDatabase, isFromServer, lineOf } from "./run/session.ts";
-import { openWorld, type World } from "./run/world.ts";
-import { serialJudge, serialRule } from "./serial.ts";
+import { type DatabaseAddress, inDatabase } from "./run/session.ts";
+import { openWorld } from "./run/world.ts";
+import { serialJudge, withDefaultRules } from "./serial.ts";
 
 export type FileOptions = {
   readonly source: Race["source"];
@@ -29,15 +30,17 @@ async function raceIn(
   file: RaceFile,
   { source, levels, runsMax, isEach = false, onRun = () => undefined }: FileOptions,
 ): Promise<Race> {
-  const calls = file.transactions.map(callOf);
-  const world = await setUp(place, file);
+  await loadSetup(place, file.setup);
+  const world = await openWorld(place, { setup: "", sides: file.transactions.length });
   const varying: Varying = { columns: new Set(), places: new Set() };
   try {
+    const types = await readTypeNames(world.observer);
+    const calls = file.transactions.map((transaction) => callOf(transaction, types));
     const explored = [];
     for (const level of levels) {
       const judge =
         file.rules.length > 0
-          ? judgeOf(world, file)
+          ? rulesJudge(world.observer, file)
           : serialJudge(world, calls, { level, varying });
       const heard = (runs: number) => onRun(level, runs);
       const options = { level, judge, varying, isEach, runsMax, onRun: heard };
@@ -48,50 +51,12 @@ async function raceIn(
       source,
       title: file.title,
       transactions: file.transactions.map(({ name }) => name),
-      rules: rules.length > 0 ? rules : [{ name: serialRule, sql: null }],
+      rules,
     };
-    return writeRace(world, head, explored, varying);
+    const race = writeRace(world, head, explored, varying);
+    refuseIfNothingCommits(file.transactions, race);
+    return rules.length > 0 ? race : withDefaultRules(race);
   } finally {
     await world.close();
   }
-}
-
-async function setUp(place: DatabaseAddress, { setup, transactions }: RaceFile): Promise<World> {
-  try {
-    return await openWorld(place, { setup: setup.text, sides: transactions.length });
-  } catch (error) {
-    if (!isFromServer(error)) throw error;
-    const line = lineOf(setup.text, error.position ?? "1");
-    throw new RaceProblem(error.message, setup.line + line - 1);
-  }
-}
-
-/** Returns a judge for the file's rules. As in a CHECK, false breaks a rule and null does not. */
-function judgeOf({ observer }: World, { transactions, rules }: RaceFile): Judge {
-  return async ({ ended }) => {
-    const read = new Map(
-      transactions.map(({ name }, at) => {
-        const end = ended[at];
-        return [name, end?.ok === true ? (end.returned as Read) : {}];
-      }),
-    );
-    const broken: number[] = [];
-    for (const [at, { text, line }] of rules.entries()) {
-      const filled = fillMarks(text, ({ of, column, isTight }) => {
-        const known = of === undefined ? undefined : read.get(of);
-        return known === undefined && !isTight ? undefined : (known?.[column] ?? null);
-      });
-      const { rows } = await observer
-        .query<unknown[]>({ text: filled, rowMode: "array" })
-        .catch((error) => {
-          throw isFromServer(error) ? new RaceProblem(error.message, line) : error;
-        });
-      const answer = rows[0]?.[0] ?? null;
-      if (answer !== null && typeof answer !== "boolean") {
-        throw new RaceProblem("a rule must return true or false", line);
-      }
-      if (answer === false) broken.push(at);
-    }
-    return broken;
-  };
 }

@@ -1,13 +1,18 @@
-import type { RaceAnswer, RaceLevel } from "@receipts/formats/solver/race.ts";
+import { inspect } from "node:util";
+import type { Race, RaceAnswer, RaceLevel } from "@receipts/formats/solver/race.ts";
 import { compareTurns, type Varying } from "./explore/varying.ts";
 import type { Judge } from "./race-level.ts";
 import { answerOf, committedOf, type Reading } from "./result/committed.ts";
 import { type RanOrder, runOrder } from "./run/run-order.ts";
-import type { Call } from "./run/side.ts";
+import type { Call, Ended } from "./run/side.ts";
 import type { Tables, World } from "./run/world.ts";
+import { sqlStateOf } from "./sql-state.ts";
 
 /** The name of the default rule, serializability. */
 export const serialRule = "it ends as if one had gone after the other";
+
+/** The name of the rule that a result gains when a call fails only under concurrency. */
+export const errorRule = "no error occurs that no serial order produces";
 
 /** An order that is over, with the tables that it left. */
 type Left = { readonly ran: RanOrder; readonly tables: Tables };
@@ -16,14 +21,79 @@ export type SerialOptions = {
   readonly level: RaceLevel["level"];
   readonly varying: Varying;
   readonly connectionsMax?: number;
+  /** Called before every serial order. */
+  readonly before?: (() => unknown) | undefined;
 };
 
 /**
- * Returns a judge of serializability: an order's tables and answers must match those of some serial order. The
- * serial orders leave out calls that failed. Numbers from sequences are not compared, since sequences are not
- * transactional.
+ * Returns the default judge. Rule 0 is serializability: an order's tables and answers must match those of some
+ * serial order, of all calls or of those that succeeded. Rule 1 is `errorRule`: the calls that fail must fail
+ * alike in some serial order. A call with a serialization failure is left out, since it is to be retried. Numbers
+ * from sequences are not compared, since sequences are not transactional.
  */
 export function serialJudge(world: World, calls: readonly Call[], options: SerialOptions): Judge {
+  const { schema } = world;
+  const serialOrders = serialOrdersOf(world, calls, options);
+  return async (ran) => {
+    const left = { ran, tables: await world.readTables() };
+    const failures = ran.ended.map(failureOf);
+    const succeeded = [...calls.keys()].filter((place) => failures[place] === undefined);
+    const counted = [...calls.keys()].filter((place) => failures[place] !== "40001");
+    const matches = (serial: readonly Left[]) => {
+      const varying = withNumbers(options.varying, schema.numbered);
+      const text = (one: Left) => endText(one, succeeded, { tables: schema.tables, varying });
+      const end = text(left);
+      return serial.some((one) => text(one) === end);
+    };
+    if (counted.length === succeeded.length) return matches(await serialOrders(counted)) ? [] : [0];
+    const alike = (await serialOrders(counted)).filter(({ ran: { ended } }) =>
+      counted.every((at) => failures[at] === undefined || failures[at] === failureOf(ended[at])),
+    );
+    if (alike.length === 0) return [1];
+    return matches(alike) || matches(await serialOrders(succeeded)) ? [] : [0];
+  };
+}
+
+/** Returns a check for exceptions that are not database errors and that no serial order throws. */
+export function exceptionCheck(
+  world: World,
+  calls: readonly Call[],
+  options: SerialOptions,
+): (ran: RanOrder) => Promise<boolean> {
+  const serialOrders = serialOrdersOf(world, calls, options);
+  return async (ran) => {
+    const thrown = [...ran.ended.entries()].filter(
+      ([, end]) => end?.ok === false && sqlStateOf(end.thrown) === undefined,
+    );
+    if (thrown.length === 0) return false;
+    const serial = await serialOrders([...calls.keys()]);
+    return thrown.some(([at, end]) =>
+      serial.every((one) => failureOf(one.ran.ended[at]) !== failureOf(end)),
+    );
+  };
+}
+
+/** Returns the rules of a race without explicit ones. `errorRule` is listed only if an order breaks it. */
+export function withDefaultRules(race: Race): Race {
+  const isUsed = race.nodes.some((node) => !Array.isArray(node) && node.broken.includes(1));
+  const names = isUsed ? [serialRule, errorRule] : [serialRule];
+  return { ...race, rules: names.map((name) => ({ name, sql: null })) };
+}
+
+/** Identifies a failure by its SQLSTATE, or by its message without the ids, times and amounts in it. */
+function failureOf(ended: Ended | undefined): string | undefined {
+  if (ended?.ok !== false) return undefined;
+  const { thrown } = ended;
+  const text = thrown instanceof Error ? `${thrown.name}: ${thrown.message}` : inspect(thrown);
+  return sqlStateOf(thrown) ?? text.replace(/[\w-]+/g, (word) => (/\d/.test(word) ? "#" : word));
+}
+
+/** Returns a function that runs some of the calls in each serial order, and remembers the results. */
+function serialOrdersOf(
+  world: World,
+  calls: readonly Call[],
+  options: SerialOptions,
+): (places: readonly number[]) => Promise<readonly Left[]> {
   const { schema } = world;
   const { varying } = options;
   const known = new Map<string, readonly Left[]>();
@@ -35,6 +105,7 @@ export function serialJudge(world: World, calls: readonly Call[], options: Seria
       places.find((place) => able.includes(place)) ?? -1;
     const { level, connectionsMax = Number.POSITIVE_INFINITY } = options;
     const order = { level, connectionsMax, choose, known: [] };
+    await options.before?.();
     const ran = await runOrder(world, alone, order);
     return { ran, tables: await world.readTables() };
   };
@@ -50,15 +121,10 @@ export function serialJudge(world: World, calls: readonly Call[], options: Seria
     }
     return all;
   };
-  return async (ran) => {
-    const places = [...calls.keys()].filter((place) => ran.ended[place]?.ok === true);
-    const left = { ran, tables: await world.readTables() };
-    const key = places.join();
-    const serial = known.get(key) ?? (await takeAll(places));
-    known.set(key, serial);
-    const reading = { tables: schema.tables, varying: withNumbers(varying, schema.numbered) };
-    const end = endText(left, places, reading);
-    return serial.some((one) => endText(one, places, reading) === end) ? [] : [0];
+  return async (places) => {
+    const serial = known.get(places.join()) ?? (await takeAll(places));
+    known.set(places.join(), serial);
+    return serial;
   };
 }
 

@@ -1,34 +1,26 @@
 import { retriesMax } from "../limits.ts";
-import { marksOf } from "./marks.ts";
+import { findName, marksOf } from "./marks.ts";
 import type { FileProblem, FileTransaction, RaceFile } from "./race-file.ts";
-import { statementsOf, withPlainSpaces } from "./statements.ts";
+import { forms, type Section, type SectionKind, sectionsOf, transactionForm } from "./sections.ts";
 
 export type ParsedFile =
-  | { readonly ok: true; readonly file: RaceFile }
+  | { readonly ok: true; readonly file: RaceFile; readonly warnings: readonly FileProblem[] }
   | { readonly ok: false; readonly problems: readonly FileProblem[] };
 
-type Kind = "race" | "setup" | "transaction" | "rule";
-type Part = { readonly kind: Kind; readonly rest: string; readonly line: number; text: string };
+type Report = (line: number, message: string) => void;
 
-/** How each mark is written. */
-const forms: Readonly<Record<Kind, string>> = {
-  race: "-- race: TITLE",
-  setup: "-- setup",
-  transaction: "-- transaction NAME, or -- transaction NAME, retries 1",
-  rule: "-- rule: DESCRIPTION",
-};
-
-const identifier = /^[\p{L}_][\p{L}\p{N}_$-]*$/u;
-/** Reads a race from SQL whose parts are marked by comments. */
+/** Reads a race from SQL whose sections are marked by comments. */
 export function parseRaceFile(source: string): ParsedFile {
-  const problems: FileProblem[] = [];
-  const report = (line: number, message: string) => {
+  const divided = sectionsOf(source.replace(/\r\n?/g, "\n"));
+  const { sections, warnings } = divided;
+  const problems = [...divided.problems, ...nullCharacters(source)];
+  if (problems.length > 0) return refusal(problems);
+  const report: Report = (line, message) => {
     problems.push({ line, message });
   };
-  const parts = partsOf(withPlainSpaces(source.replace(/\r\n?/g, "\n")), report);
-  const of = (kind: Kind) => parts.filter((part) => part.kind === kind);
-  const transactions = of("transaction").flatMap((part) => transactionOf(part, report) ?? []);
-  const rules = of("rule").flatMap((part) => ruleOf(part, transactions, report) ?? []);
+  const of = (kind: SectionKind) => sections.filter((section) => section.kind === kind);
+  const transactions = of("transaction").map((section) => transactionOf(section, report));
+  const rules = of("rule").flatMap((section) => ruleOf(section, transactions, report) ?? []);
   const [race] = of("race");
   const [setup, second] = of("setup");
   if (second !== undefined)
@@ -37,89 +29,35 @@ export function parseRaceFile(source: string): ParsedFile {
   if (problems.length === 0 && transactions.length < 2) {
     const few = transactions.length === 0 ? "no transactions" : "only one transaction";
     report(
-      parts.at(-1)?.line ?? 1,
+      sections.at(-1)?.line ?? 1,
       `found ${few}; a race needs at least two, each after ${forms.transaction}`,
     );
   }
-  if (problems.length > 0) {
-    return { ok: false, problems: problems.toSorted((one, other) => one.line - other.line) };
-  }
-  return {
-    ok: true,
-    file: {
-      title: race?.rest ?? "",
-      setup: { text: setup?.text ?? "", line: (setup?.line ?? 0) + 1 },
-      transactions,
-      rules,
-    },
-  };
+  if (problems.length > 0) return refusal(problems);
+  const file = { title: race?.rest ?? "", setup: setup?.statements ?? [], transactions, rules };
+  return { ok: true, file, warnings };
 }
 
-type Report = (line: number, message: string) => void;
-
-function partsOf(source: string, report: Report): readonly Part[] {
-  const parts: Part[] = [];
-  for (const [at, text] of source.split("\n").entries()) {
-    const line = at + 1;
-    const part = markOn(text, line, report);
-    const open = parts.at(-1);
-    if (part !== undefined) parts.push(part);
-    else if (/^\s*\\\w/.test(text))
-      report(line, "psql meta-commands are not supported; use plain SQL");
-    else if (open !== undefined && open.kind !== "race") open.text += `${text}\n`;
-    else if (!/^\s*(--.*)?$/.test(text)) {
-      report(line, `expected ${forms.setup} or ${forms.transaction} before the first statement`);
-      return parts;
-    }
-  }
-  return parts;
+function refusal(problems: readonly FileProblem[]): ParsedFile {
+  return { ok: false, problems: problems.toSorted((one, other) => one.line - other.line) };
 }
 
-/** Returns the part that begins on this line, if any. Reports a comment that looks like a mistyped mark. */
-function markOn(text: string, line: number, report: Report): Part | undefined {
-  const [, word = "", colon, rest = ""] = /^\s*--+\s*(\p{L}+)\s*(:?)\s*(.*?)\s*$/u.exec(text) ?? [];
-  const kind = word.toLowerCase();
-  const told = rest.replace(/\s+/g, " ");
-  const part = (known: Kind): Part => ({ kind: known, rest: told, line, text: "" });
-  const refuse = (known: Kind): undefined => {
-    report(line, `expected ${forms[known]}; if this is an ordinary comment, reword it`);
-  };
-  switch (kind) {
-    case "setup":
-      return rest === "" ? part(kind) : refuse(kind);
-    case "race":
-    case "rule":
-      return colon === ":" && rest !== "" ? part(kind) : refuse(kind);
-    case "transaction":
-      return part(kind);
-    case "rules":
-      return refuse("rule");
-    default:
-      return isNearly(kind, "transaction") ? refuse("transaction") : undefined;
-  }
+/** The protocol ends a statement at a null character. */
+function nullCharacters(source: string): readonly FileProblem[] {
+  const at = source.indexOf("\0");
+  if (at < 0) return [];
+  const line = source.slice(0, at).split(/\r\n?|\n/).length;
+  return [{ line, message: "SQL cannot contain a null character; remove it" }];
 }
 
-/** Returns whether a word looks like a misspelling of `right`. */
-function isNearly(word: string, right: string): boolean {
-  if (Math.abs(word.length - right.length) > 2 || word === right) return false;
-  const rest = [...right];
-  for (const letter of word) {
-    const at = rest.indexOf(letter);
-    if (at >= 0) rest.splice(at, 1);
-  }
-  return rest.length <= 1 && word[0] === right[0];
-}
-
-function transactionOf({ rest, line, text }: Part, report: Report): FileTransaction | undefined {
-  const [, name = "", retries = "0"] =
-    /^(\S*?)(?:(?:\s*,\s*|\s+)retr(?:y|ies)\s+(\d+))?$/i.exec(rest) ?? [];
-  if (!identifier.test(name) || Number(retries) > retriesMax) {
-    report(line, `expected ${forms.transaction}; the name must be one word`);
-    return undefined;
-  }
-  const statements = statementsOf(text, line + 1);
+function transactionOf({ rest, line, statements }: Section, report: Report): FileTransaction {
+  const [, name = "", retries = "0"] = transactionForm.exec(rest) ?? [];
+  if (Number(retries) > retriesMax) report(line, `at most ${retriesMax} retries are allowed`);
   if (statements.length === 0) report(line, `the transaction ${name} has no statements`);
   for (const statement of statements) {
+    if (statement.data !== undefined) {
+      report(statement.line, "COPY FROM stdin is supported only in the setup; use INSERT");
+    }
     const named = marksOf(statement.text).find(({ of, isTight }) => of !== undefined && isTight);
     if (named === undefined) continue;
     const own = `/*${named.column}*/`;
@@ -129,21 +67,21 @@ function transactionOf({ rest, line, text }: Part, report: Report): FileTransact
 }
 
 function ruleOf(
-  { rest, line, text }: Part,
+  { rest, line, statements: [statement, second] }: Section,
   transactions: readonly FileTransaction[],
   report: Report,
 ): RaceFile["rules"][number] | undefined {
-  const [statement, second] = statementsOf(text, line + 1);
   if (statement === undefined || second !== undefined) {
     report(second?.line ?? line, "expected one query that returns true when the rule holds");
     return undefined;
   }
+  const names = transactions.map(({ name }) => name);
   for (const { of, column, isTight } of marksOf(statement.text)) {
-    if (!isTight || transactions.some(({ name }) => name === of)) continue;
-    const known = transactions.map(({ name }) => `/*${name}.${column}*/`).join(" or ");
+    if (of === undefined ? !isTight : findName(names, of) !== undefined) continue;
+    const known = names.map((name) => `/*${name}.${column}*/`).join(" or ");
     report(statement.line, `in a rule, name the transaction that read ${column}: ${known}`);
   }
-  return { ...statement, name: rest };
+  return { text: statement.text, line: statement.line, name: rest };
 }
 
 function refuseTwice(

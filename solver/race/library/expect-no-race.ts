@@ -1,7 +1,9 @@
-import { isBroken } from "@receipts/formats/solver/race-walk.ts";
 import { RaceProblem } from "../problem.ts";
-import { failureText } from "../report/text.ts";
+import { notesOf } from "../report/notes.ts";
+import { failureText, holdsText, notesText } from "../report/text.ts";
+import { errorsAt, passes } from "../result/errors.ts";
 import { type Server, startServer } from "../server/start-server.ts";
+import { currentCall } from "./current-call.ts";
 import { raceCalls } from "./race-calls.ts";
 import type { NoRace, RaceOfCalls } from "./types.ts";
 
@@ -17,16 +19,37 @@ let server: Promise<Server> | undefined;
 export async function expectNoRace(asked: RaceOfCalls): Promise<NoRace> {
   server ??= startServer();
   const { folder } = await server;
-  const { runs, race, notes, silence, failure } = await raceCalls(folder, asked);
+  const { runs, race, notes, unexplored, silence, failure } = await raceCalls(folder, asked);
   if (silence !== undefined) throw new RaceProblem(silence);
   const [level] = race.levels;
-  const orders = level?.orders ?? null;
-  if (orders !== null && !level?.outcomes.some(isBroken)) {
-    if (failure !== undefined) throw new RaceProblem(failure);
-    return { orders, runs };
+  if (level?.orders && passes(race) && failure !== undefined) throw new RaceProblem(failure);
+  const remarks = [...notesOf(race), ...unexplored];
+  if (level?.orders && passes(race, asked.strict)) {
+    const errors = errorsAt(level);
+    if (errors.length > 0 || remarks.length > 0) {
+      const verdict = `${race.transactions.join(" and ")}: ${holdsText(race, level)}`;
+      // biome-ignore lint/suspicious/noConsole: test runners show the console beside the test that wrote to it.
+      console.warn(`yichus: ${verdict}${notesText(remarks)}`.trimEnd());
+    }
+    return {
+      orders: level.orders,
+      runs,
+      ...(errors.length === 0 ? {} : { errors }),
+      ...(remarks.length === 0 ? {} : { notes: remarks }),
+    };
   }
-  const error = new Error([failureText(race, width), ...notes].join("\n"));
+  const message = [failureText(race, width, asked.strict), ...notes].join("\n");
+  const error = new Error(`${message}${notesText(notesOf(race))}`);
   // A stack trace would only distract from the message.
   error.stack = `Error: ${error.message}`;
   throw error;
+}
+
+/**
+ * Waits for a turn of the current call. Await it in a fake, such as a cache or a payment service, just before
+ * the fake reads or changes its state: the race then tries that access before and after every step of the other
+ * calls. Outside a call of a race, it resolves at once.
+ */
+export async function step(name = "step"): Promise<void> {
+  await currentCall.getStore()?.step(name);
 }

@@ -37,9 +37,19 @@ test.each<readonly [string, Partial<RaceOfCalls>, string]>([
     'Schema setup failed on line 1, "schema.sql": syntax error at or near "schema"',
   ],
   [
-    "a schema that can't be made at once",
-    { schema: "create table t (n int); vacuum t" },
-    "Schema setup failed: VACUUM cannot run inside a transaction block",
+    "a bad row in the schema's COPY data",
+    { schema: "create table t (n int);\ncopy t from stdin;\n1\ntwo\n\\.\n" },
+    'Schema setup failed on line 4, "two": invalid input syntax for type integer: "two"',
+  ],
+  [
+    "a call that leaves its transaction open",
+    {
+      calls: {
+        ana: take,
+        ben: (pool) => pool.query("begin; select 1 from products; table products"),
+      },
+    },
+    '"ben" returned with a transaction still open. Commit or roll back on every path, on the client that sent BEGIN.',
   ],
   ["a single call", { calls: { ana: take } }, "A race needs at least two calls."],
 ])("%s is told", async (_, mistake, message) => {

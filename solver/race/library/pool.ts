@@ -1,117 +1,128 @@
-import { EventEmitter } from "node:events";
-import pg from "pg";
-import type { Connection } from "../run/side.ts";
-import { applicationTypes } from "./application-types.ts";
+import type pg from "pg";
+import type { Driver } from "./application-driver.ts";
+import {
+  answer,
+  type Callback,
+  type ListenedConnection,
+  noServer,
+  queryOf,
+  routeEvents,
+  routeQueries,
+} from "./client.ts";
 
-type Callback = (error: unknown, result?: unknown, done?: () => void) => void;
+type Open = () => Promise<ListenedConnection>;
+
+/** A client of the pool with its session, which it keeps from one checkout to the next. */
+type Member = { readonly client: pg.Client; connection: ListenedConnection };
+
+type PoolClient = pg.Client & { readonly release: (error?: unknown) => void };
 
 /**
- * A replacement for `pg.Pool` that hands statements to the race. Query builders recognize a pool by its
- * methods and by "Pool" in its class name.
+ * Returns a `pg.Pool` of the application's driver that hands its statements to the race.
+ *
+ * A library with another copy of the driver, as Prisma's adapter can have, does not recognize the pool and passes
+ * it to `new Pool()` as options. The pool therefore also carries options that lead that pool back to the race.
  */
-export class RacePool extends EventEmitter {
-  readonly options: { readonly max: number };
-  readonly #open: () => Promise<Connection>;
-  totalCount = 0;
-  waitingCount = 0;
-  readonly idleCount = 0;
-  readonly ended = false;
-
-  constructor(open: () => Promise<Connection>, max: number) {
-    super();
-    this.#open = open;
-    this.options = { max };
-  }
-
-  connect(callback?: Callback): Promise<RaceClient> | undefined {
-    return answer(this.#client(), callback, (client) => () => client.release());
-  }
-
-  /** Runs a query on a separate connection, as `pg` does even while the caller has a transaction open. */
-  query(...asked: readonly unknown[]): Promise<unknown> | undefined {
-    const { config, callback } = queryOf(asked);
-    const run = async () => {
-      const client = await this.#client();
-      try {
-        return await client.query(config);
-      } finally {
-        client.release();
-      }
+export function racePool(driver: Driver, open: Open, max: number): pg.Pool {
+  const options = { ...noServer, Client: clientClass(driver, open), max, maxUses: 1 };
+  const pool = new driver.Pool(options);
+  const members = new Map<number, Member>();
+  const counts = { used: 0, waiting: 0 };
+  const memberOf = (connection: ListenedConnection): Member => {
+    const member = members.get(connection.number) ?? {
+      client: new driver.Client(noServer),
+      connection,
     };
-    return answer(run(), callback);
-  }
+    member.connection = connection;
+    routeEvents(member.client, connection);
+    if (members.has(connection.number)) return member;
+    members.set(connection.number, member);
+    routeQueries(driver, member.client, () => member.connection);
+    Object.assign(member.client, {
+      end: (callback?: Callback) => answer(Promise.resolve(), callback),
+    });
+    pool.emit("connect", member.client);
+    return member;
+  };
+  const checkOut = async (): Promise<Member & { readonly client: PoolClient }> => {
+    counts.waiting += 1;
+    const connection = await open().finally(() => {
+      counts.waiting -= 1;
+    });
+    counts.used += 1;
+    const { client } = memberOf(connection);
+    let isReleased = false;
+    const release = (error?: unknown) => {
+      if (isReleased) {
+        throw new Error("Release called on client which has already been released to the pool.");
+      }
+      isReleased = true;
+      counts.used -= 1;
+      pool.emit("release", error, client);
+      connection.release(Boolean(error));
+      if (!error) return;
+      members.delete(connection.number);
+      pool.emit("remove", client);
+    };
+    pool.emit("acquire", client);
+    return { client: Object.assign(client, { release }), connection };
+  };
+  /** Runs a query on a separate connection, as `pg` does even while the caller has a transaction open. */
+  const runAlone = async (config: pg.QueryConfig) => {
+    const { client, connection } = await checkOut();
+    const result = await client.query(config).catch((error: unknown) => {
+      // `pg` closes the connection after every error. That takes a turn, so do it only where others can tell.
+      client.release(connection.isInTransaction() ? error : undefined);
+      throw error;
+    });
+    client.release();
+    return result;
+  };
+  Object.defineProperties(pool, {
+    totalCount: { get: () => members.size },
+    idleCount: { get: () => Math.max(0, members.size - counts.used) },
+    waitingCount: { get: () => counts.waiting },
+  });
+  return Object.assign(pool, options, {
+    connect: (callback?: Callback) =>
+      answer(
+        checkOut().then(({ client }) => client),
+        callback,
+        ({ release }) => [release],
+      ),
+    query: (...asked: readonly unknown[]) => {
+      const { config, callback } = queryOf(asked);
+      return answer(runAlone(config), callback);
+    },
+    // The race closes its connections itself.
+    end: (callback?: Callback) => answer(Promise.resolve(), callback),
+  });
+}
 
-  /** Does nothing: the race closes its connections itself. */
-  async end(): Promise<void> {
-    await Promise.resolve();
-  }
-
-  async #client(): Promise<RaceClient> {
-    this.waitingCount += 1;
-    try {
-      const client = new RaceClient(await this.#open());
-      this.totalCount += 1;
-      client.once("release", () => {
-        this.totalCount -= 1;
+/** Returns a subclass of `pg.Client` that connects to the race, whatever its settings. */
+function clientClass(driver: Driver, open: Open): new () => pg.Client {
+  return class Client extends driver.Client {
+    constructor() {
+      super(noServer);
+      let opened: Promise<ListenedConnection> | undefined;
+      const current = () => {
+        opened ??= open().then((connection) => {
+          routeEvents(this, connection);
+          return connection;
+        });
+        return opened;
+      };
+      const end = async () => {
+        const closing = opened;
+        opened = undefined;
+        const connection = await closing?.catch(() => undefined);
+        connection?.release(connection.isInTransaction());
+      };
+      routeQueries(driver, this, current);
+      Object.assign(this, {
+        connect: (callback?: Callback) => answer(current(), callback),
+        end: (callback?: Callback) => answer(end(), callback),
       });
-      return client;
-    } finally {
-      this.waitingCount -= 1;
     }
-  }
-}
-
-export class RaceClient extends EventEmitter {
-  readonly #connection: Connection;
-  #isReleased = false;
-  readonly escapeIdentifier = pg.escapeIdentifier;
-  readonly escapeLiteral = pg.escapeLiteral;
-
-  constructor(connection: Connection) {
-    super();
-    this.#connection = connection;
-  }
-
-  query(...asked: readonly unknown[]): Promise<unknown> | undefined {
-    const { config, callback } = queryOf(asked);
-    return answer(this.#connection.query(config), callback);
-  }
-
-  release(): void {
-    if (this.#isReleased) {
-      throw new Error("Release called on client which has already been released to the pool.");
-    }
-    this.#isReleased = true;
-    this.#connection.release();
-    this.emit("release");
-  }
-}
-
-/** Parses the arguments of `query`: a text or a configuration, then values, then a callback. */
-function queryOf([first, ...rest]: readonly unknown[]): {
-  readonly config: pg.QueryConfig;
-  readonly callback: Callback | undefined;
-} {
-  if (typeof first === "object" && first !== null && "submit" in first) {
-    throw new Error("Cursors, streams and COPY are not supported in a race.");
-  }
-  const given = typeof first === "string" ? { text: first } : (first as pg.QueryConfig);
-  const config = { types: applicationTypes(), ...given };
-  const values = rest.find((each) => Array.isArray(each));
-  const callback = rest.find((each) => typeof each === "function") as Callback | undefined;
-  return { config: values === undefined ? config : { ...config, values }, callback };
-}
-
-/** Passes a result to the callback if there is one, and otherwise returns the promise. */
-function answer<Result>(
-  result: Promise<Result>,
-  callback: Callback | undefined,
-  done?: (given: Result) => () => void,
-): Promise<Result> | undefined {
-  if (callback === undefined) return result;
-  result.then(
-    (given) => callback(undefined, given, done?.(given)),
-    (error: unknown) => callback(error),
-  );
-  return undefined;
+  };
 }

@@ -1,26 +1,30 @@
-import { stripVTControlCharacters } from "node:util";
 import type { Race } from "@receipts/formats/solver/race.ts";
-import pg from "pg";
 import type { Varying } from "../explore/varying.ts";
 import { runsMaxDefault } from "../limits.ts";
 import { RaceProblem } from "../problem.ts";
 import { type Judge, raceLevel } from "../race-level.ts";
 import { withChangedTables } from "../result/changed-tables.ts";
+import { passes } from "../result/errors.ts";
 import { writeRace } from "../result/write-race.ts";
-import {
-  type DatabaseAddress,
-  inDatabase,
-  isFromServer,
-  lineOf,
-  type ServerError,
-} from "../run/session.ts";
-import type { Call, Connection } from "../run/side.ts";
+import { inDatabase } from "../run/session.ts";
+import type { Call } from "../run/side.ts";
 import { openWorld, type World } from "../run/world.ts";
-import { serialJudge, serialRule } from "../serial.ts";
-import { applicationTypes } from "./application-types.ts";
-import { RacePool } from "./pool.ts";
+import {
+  errorRule,
+  exceptionCheck,
+  type SerialOptions,
+  serialJudge,
+  withDefaultRules,
+} from "../serial.ts";
+import { watchActivity } from "./activity.ts";
+import { applicationDriver, type Driver } from "./application-driver.ts";
+import { ruleCheck } from "./rule.ts";
+import { applicationCall, type CallOptions, listenProblem, type Sightings } from "./run-call.ts";
+import { loadSchema } from "./schema.ts";
 import { watchingCalls } from "./taking-part.ts";
 import type { RaceOfCalls } from "./types.ts";
+import { unexploredNotes } from "./unexplored.ts";
+import { watchWaiting } from "./waiting.ts";
 
 const connectionsDefault = 10;
 
@@ -35,10 +39,14 @@ export type RacedCalls = {
   readonly runs: number;
   /** Why calls wait for ever. */
   readonly notes: readonly string[];
+  /** What the calls did that the race does not explore in full. */
+  readonly unexplored: readonly string[];
   /** Why the race proves nothing: a call sends no statement, or always fails. */
   readonly silence: string | undefined;
   readonly failure: string | undefined;
 };
+
+type Asked = RaceOfCalls & { readonly named: Named | undefined };
 
 /** Runs some calls in every order of their statements, on the server with its socket in `folder`. */
 export async function raceCalls(
@@ -46,145 +54,125 @@ export async function raceCalls(
   asked: RaceOfCalls,
   named?: Named,
 ): Promise<RacedCalls> {
-  const names = Object.keys(asked.calls);
-  if (names.length < 2) throw new RaceProblem("A race needs at least two calls.");
-  return inDatabase(folder, (place) => raceIn(place, { names, named, ...asked }));
-}
-
-async function raceIn(
-  place: DatabaseAddress,
-  {
-    names,
-    named,
-    schema,
-    calls,
-    rule,
-    isolation = "read committed",
-    before,
-    max = connectionsDefault,
-    runs: runsMax = runsMaxDefault,
-  }: RaceOfCalls & { readonly names: readonly string[]; readonly named: Named | undefined },
-): Promise<RacedCalls> {
-  if (typeof schema === "function") await withPool(place, schema);
-  const setup = typeof schema === "string" ? schema : "";
-  const world = await openWorld(place, { setup, sides: names.length }).catch((error: unknown) => {
-    throw isFromServer(error) ? new RaceProblem(schemaFault(setup, error)) : error;
+  const sides = Object.keys(asked.calls).length;
+  if (sides < 2) throw new RaceProblem("A race needs at least two calls.");
+  const driver = applicationDriver();
+  return inDatabase(folder, async (place) => {
+    await loadSchema(place, asked.schema, driver);
+    const world = await openWorld(place, { setup: "", sides });
+    try {
+      return await raceIn(world, { ...asked, named }, driver, true);
+    } finally {
+      await world.close();
+    }
   });
-  try {
-    const varying: Varying = { columns: new Set(), places: new Set() };
-    const complaints: string[] = [];
-    const notes = new Set<string>();
-    const gated = callsOf(calls, max);
-    const asked = { level: isolation, varying, connectionsMax: max };
-    const judge =
-      rule === undefined
-        ? serialJudge(world, gated, asked)
-        : judgeOf(world, { names, rule, complaints, title: named?.rule ?? "the rule" });
-    const watching = watchingCalls(names);
-    const explored = await raceLevel(world, gated, {
-      ...asked,
-      judge: watching.watched(judge),
-      isEach: false,
-      runsMax,
-      before,
-      onStuck: (why) => {
-        for (const each of why) notes.add(each);
-      },
-    });
-    if (named !== undefined && complaints.length === 0) complaints.push(named.rule);
-    const rules = rule === undefined ? [serialRule] : complaints;
-    const head = {
-      source: named?.source ?? { path: names.join(", "), sha256: "0".repeat(64) },
-      title: named?.title ?? "",
-      transactions: [...names],
-      rules: rules.map((name) => ({ name, sql: null })),
-    };
-    const race = writeRace(world, head, [{ level: isolation, ...explored }], varying);
-    return {
-      race: named === undefined ? race : withChangedTables(race),
-      runs: explored.runs,
-      notes: [...notes],
-      silence: watching.silence(),
-      failure: watching.failure(),
-    };
-  } finally {
-    await world.close();
-  }
 }
 
-function schemaFault(schema: string, { message, position }: ServerError): string {
-  if (position === undefined) return `Schema setup failed: ${message}`;
-  const line = lineOf(schema, position);
-  return `Schema setup failed on line ${line}, "${schema.split("\n")[line - 1]?.trim()}": ${message}`;
+/** Races the calls, and once more with their parallel queries reversed if they have any. */
+async function raceIn(
+  world: World,
+  asked: Asked,
+  driver: Driver,
+  mayBlock: boolean,
+): Promise<RacedCalls> {
+  const activity = watchActivity();
+  const waiting = watchWaiting(activity, mayBlock);
+  const sightings: Sightings = {
+    parallel: new Set(),
+    outside: new Set(),
+    leaking: new Set(),
+    listening: new Set(),
+  };
+  const options = { driver, max: asked.max ?? connectionsDefault, activity, waiting, sightings };
+  const raceBoth = async () => {
+    const isGood = ({ race }: Pick<RacedCalls, "race">) => passes(race, asked.strict);
+    const sent = await racePass(world, asked, { ...options, isReversed: false });
+    if (sightings.parallel.size === 0 || !isGood(sent)) return sent;
+    const reversed = await racePass(world, asked, { ...options, isReversed: true });
+    const runs = sent.runs + reversed.runs;
+    if (isGood(reversed)) return { ...sent, runs };
+    return { ...reversed, runs, notes: [reversedNote, ...reversed.notes] };
+  };
+  const [raced] = await Promise.allSettled([raceBoth()]);
+  activity.stop();
+  waiting.clear();
+  const [listener] = sightings.listening;
+  if (listener !== undefined) throw listenProblem(listener);
+  if (waiting.isMistaken()) return raceIn(world, asked, driver, false);
+  if (raced.status === "rejected") throw raced.reason;
+  return { ...raced.value, unexplored: unexploredNotes(sightings, waiting.blocked) };
 }
 
-/** Runs the setup on an ordinary pool, outside the race. */
-async function withPool(
-  { host, database }: DatabaseAddress,
-  work: (pool: pg.Pool) => unknown,
-): Promise<void> {
-  const pool = new pg.Pool({ host, database, user: "postgres", types: applicationTypes() });
-  try {
-    await work(pool);
-  } finally {
-    await pool.end();
-  }
+const reversedNote = "In these interleavings, the parallel queries of a call run in reverse order.";
+
+async function racePass(
+  world: World,
+  asked: Asked,
+  options: CallOptions,
+): Promise<Omit<RacedCalls, "unexplored">> {
+  const { named, rule, isolation = "read committed", runs: runsMax = runsMaxDefault } = asked;
+  const names = Object.keys(asked.calls);
+  const calls = Object.entries(asked.calls).map(([name, work]) =>
+    applicationCall(name, work, options),
+  );
+  const before = () => {
+    if (options.waiting.isMistaken()) throw new Error("a call that seemed blocked went on");
+    options.waiting.clear();
+    return asked.before?.();
+  };
+  const varying: Varying = { columns: new Set(), places: new Set() };
+  const serial = { level: isolation, varying, connectionsMax: options.max, before };
+  const complaints: string[] = [];
+  const notes = new Set<string>();
+  const title = named?.rule ?? "the rule";
+  const check = rule && ruleCheck(world.observer, { names, rule, title, driver: options.driver });
+  const judge =
+    check === undefined
+      ? serialJudge(world, calls, serial)
+      : judgeOf(world, calls, { ...serial, check, complaints });
+  const watching = watchingCalls(names);
+  const explored = await raceLevel(world, calls, {
+    ...serial,
+    judge: watching.watched(judge),
+    isEach: false,
+    runsMax,
+    onStuck: (why) => {
+      for (const each of why) notes.add(each);
+    },
+  });
+  if (named !== undefined && complaints.length === 0) complaints.push(named.rule);
+  const head = {
+    source: named?.source ?? { path: names.join(", "), sha256: "0".repeat(64) },
+    title: named?.title ?? "",
+    transactions: names,
+    rules: complaints.map((name) => ({ name, sql: null })),
+  };
+  const written = writeRace(world, head, [{ level: isolation, ...explored }], varying);
+  const race = rule === undefined ? withDefaultRules(written) : written;
+  return {
+    race: named === undefined ? race : withChangedTables(race),
+    runs: explored.runs,
+    notes: [...notes],
+    silence: watching.silence(),
+    failure: watching.failure(),
+  };
 }
 
-function callsOf(calls: RaceOfCalls["calls"], max: number): readonly Call[] {
-  return Object.entries(calls).map(([name, call]) => ({
-    name,
-    run: async (connect) => call(poolOf(connect, max)),
-  }));
-}
-
-/** Returns a `RacePool` typed as `pg.Pool`; it has the members that applications use. */
-function poolOf(connect: () => Promise<Connection>, max: number): pg.Pool {
-  return new RacePool(connect, max) as unknown as pg.Pool;
-}
+type JudgeOptions = SerialOptions & {
+  readonly check: ReturnType<typeof ruleCheck>;
+  /** Collects the names of the rules. */
+  readonly complaints: string[];
+};
 
 /** Returns a judge that counts each distinct failure message as a separate rule. */
-function judgeOf(
-  { observer }: World,
-  {
-    names,
-    rule,
-    complaints,
-    title,
-  }: {
-    readonly names: readonly string[];
-    readonly rule: NonNullable<RaceOfCalls["rule"]>;
-    readonly complaints: string[];
-    /** The failure message for a rule that returns false. */
-    readonly title: string;
-  },
-): Judge {
-  const connection: Connection = {
-    query: (query) => observer.query(query),
-    isInTransaction: () => false,
-    number: 0,
-    onNotice: () => undefined,
-    release: () => undefined,
-  };
-  const db = poolOf(async () => connection, 1);
-  return async ({ ended }) => {
-    const told = names.map((name, at) => {
-      const end = ended[at];
-      return [name, end?.ok === true ? end.returned : undefined] as const;
-    });
-    const complaint = await complaintOf(() => rule(db, Object.fromEntries(told)), title);
+function judgeOf(world: World, calls: readonly Call[], options: JudgeOptions): Judge {
+  const { check, complaints } = options;
+  const isUnexpected = exceptionCheck(world, calls, options);
+  return async (ran) => {
+    // The rule goes first, because the serial orders reset the database.
+    const complaint = (await check(ran)) ?? ((await isUnexpected(ran)) ? errorRule : undefined);
     if (complaint === undefined) return [];
     if (!complaints.includes(complaint)) complaints.push(complaint);
     return [complaints.indexOf(complaint)];
   };
-}
-
-async function complaintOf(judge: () => unknown, title: string): Promise<string | undefined> {
-  try {
-    return (await judge()) === false ? title : undefined;
-  } catch (error) {
-    // A mistake in the rule's own SQL breaks no rule.
-    if (isFromServer(error)) throw error;
-    return stripVTControlCharacters(error instanceof Error ? error.message : String(error));
-  }
 }

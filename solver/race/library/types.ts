@@ -13,18 +13,28 @@ export type RaceOfCalls = {
   readonly calls: Readonly<Record<string, (pool: Pool) => unknown>>;
   /**
    * Checks the end of every order, which is broken if this throws or returns false. By default, an order is
-   * broken if no serial order of the calls ends the same way.
+   * broken if no serial order of the calls ends the same way, with the same errors.
    */
   readonly rule?: (db: Pool, told: Told) => unknown;
   /** The level of transactions that set none. Default: `read committed`, as in PostgreSQL. */
   readonly isolation?: "read committed" | "repeatable read" | "serializable";
   /** Runs before every order, to reset fake clocks, seeds and other state outside the database. */
   readonly before?: () => unknown;
+  /** Also fails the test when a call ends in a database error, such as a deadlock. Default: false. */
+  readonly strict?: boolean;
   /** The size of the pool. Default: 10, as in `pg`. */
   readonly max?: number;
   /** The most orders to run. Default: 2000. */
   readonly runs?: number;
 };
 
-/** How many orders there are, and how many of them had to be run. */
-export type NoRace = { readonly orders: string; readonly runs: number };
+export type NoRace = {
+  /** The number of orders, as a decimal string. */
+  readonly orders: string;
+  /** The number of orders that had to be run. */
+  readonly runs: number;
+  /** The database errors that ended a call, each with its SQLSTATE and number of orders. Absent if none did. */
+  readonly errors?: readonly { readonly code: string; readonly orders: string }[];
+  /** What the calls did that was not explored in full. Absent if there is nothing. */
+  readonly notes?: readonly string[];
+};

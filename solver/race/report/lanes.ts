@@ -1,5 +1,7 @@
-import type { RaceAnswer } from "@receipts/formats/solver/race.ts";
+import type { RaceAnswer, RaceValue } from "@receipts/formats/solver/race.ts";
 import type { WalkedTurn } from "@receipts/formats/solver/race-walk.ts";
+import { isStep } from "../step-text.ts";
+import type { Shown } from "./fold.ts";
 import { answerWords } from "./words.ts";
 
 /** The narrowest lane, in characters, in which SQL is readable. */
@@ -8,11 +10,11 @@ const gap = 2;
 
 /** Draws turns from top to bottom: in a lane for each transaction if `width` allows, otherwise as a list. */
 export function lanesText(
-  turns: readonly WalkedTurn[],
+  turns: readonly Shown[],
   names: readonly string[],
   width: number,
 ): string {
-  const margin = String(turns.length).length + gap;
+  const margin = String(Math.max(0, ...turns.map(({ number }) => number))).length + gap;
   const lane = Math.floor((width - margin) / names.length) - gap;
   if (lane < laneMin) return listText(turns, names, width);
   const head = row("", margin, names, lane);
@@ -22,12 +24,12 @@ export function lanesText(
     names.map((name) => "─".repeat(name.length)),
     lane,
   );
-  const lines = turns.flatMap((turn, at) => {
-    const cells = names.map((_, who) => wrapped(linesOf(turn, who), lane));
+  const lines = turns.flatMap((turn) => {
+    const cells = names.map((_, who) => wrapped(cellOf(turn, who), lane));
     const height = Math.max(...cells.map(({ length }) => length));
     return Array.from({ length: height }, (_, line) =>
       row(
-        line === 0 ? String(at + 1) : "",
+        line === 0 && "turn" in turn ? String(turn.number) : "",
         margin,
         cells.map((cell) => cell[line] ?? ""),
         lane,
@@ -42,12 +44,11 @@ function row(number: string, margin: number, cells: readonly string[], lane: num
   return `${number.padEnd(margin)}${padded}`.trimEnd();
 }
 
-function listText(turns: readonly WalkedTurn[], names: readonly string[], width: number): string {
+function listText(turns: readonly Shown[], names: readonly string[], width: number): string {
   const label = Math.max(...names.map(({ length }) => length)) + gap;
   const lines = turns.flatMap((turn) =>
-    [turn.who, ...names.keys()].flatMap((who, at) => {
-      if (at > 0 && who === turn.who) return [];
-      const told = wrapped(linesOf(turn, who), Math.max(width - label, laneMin));
+    [...new Set([...("turn" in turn ? [turn.turn.who] : []), ...names.keys()])].flatMap((who) => {
+      const told = wrapped(cellOf(turn, who), Math.max(width - label, laneMin));
       return told.map((line, n) => `${(n === 0 ? (names[who] ?? "") : "").padEnd(label)}${line}`);
     }),
   );
@@ -62,9 +63,21 @@ function linesOf({ who, statement, answers, waits }: WalkedTurn, whose: number):
     .map(({ answer }) => `${who === whose ? "→" : "resumes →"} ${answerWords(answer)}`);
   if (who !== whose) return told;
   const { begin, text, parameters = [] } = statement;
-  const values = parameters.map((value, at) => `$${at + 1} = ${JSON.stringify(value)}`).join(", ");
+  if (isStep(text)) return [text.replace("-- ", "")];
+  const values = parameters.map((value, at) => `$${at + 1} = ${parameterWords(value)}`).join(", ");
   const sent = `${begin === undefined ? "" : `${begin}; `}${text}`.replace(/\s+/g, " ");
   return [sent, ...(values === "" ? [] : [`  ${values}`]), ...told, ...(waits ? ["→ waits"] : [])];
+}
+
+function parameterWords(value: RaceValue): string {
+  return typeof value === "object" && value !== null ? "(varies)" : JSON.stringify(value);
+}
+
+/** Returns the lines of one transaction in a turn or a fold. */
+function cellOf(shown: Shown, whose: number): readonly string[] {
+  if ("turn" in shown) return linesOf(shown.turn, whose);
+  const count = shown.folded.filter(({ who }) => who === whose).length;
+  return count === 0 ? [] : [`… ${count} other statement${count === 1 ? "" : "s"}`];
 }
 
 function isEcho(text: string, answer: RaceAnswer): boolean {

@@ -1,56 +1,82 @@
 import type { Race, RaceLevel, RaceOutcome } from "@receipts/formats/solver/race.ts";
-import { isBroken, walk } from "@receipts/formats/solver/race-walk.ts";
-import { serialRule } from "../serial.ts";
+import { committedTables, isBroken, walk } from "@receipts/formats/solver/race-walk.ts";
+import { errorsAt, hasError } from "../result/errors.ts";
+import { errorRule, serialRule } from "../serial.ts";
+import { isSqlState } from "../sql-state.ts";
+import { foldTurns } from "./fold.ts";
 import { lanesText } from "./lanes.ts";
-import { refusalWords, rowWords } from "./words.ts";
+import { notesOf } from "./notes.ts";
+import { stateText } from "./state.ts";
+import { errorWords, refusalWords } from "./words.ts";
 
 /** Renders a result: the counts of each level, and the clearest order that breaks a rule. */
-export function raceText(race: Race, width: number): string {
+export function raceText(race: Race, width: number, isStrict = false): string {
   const title = race.title === "" ? race.source.path : `${race.source.path}: ${race.title}`;
-  const levels = race.levels.map((level) => levelText(race, level)).join("");
-  const worst = race.levels.find(({ outcomes }) => outcomes.some(isBroken));
-  const shown = worst?.outcomes.find(isBroken);
-  if (worst === undefined || shown === undefined) return `${title}\n\n${levels}`;
-  return `${title}\n\n${levels}\n${orderText(race, worst, shown, width)}`;
+  const levels = race.levels.map((level) => levelText(race, level, isStrict)).join("");
+  const failing = (isFailure: (outcome: RaceOutcome) => boolean) =>
+    race.levels.flatMap((level) =>
+      level.outcomes.filter(isFailure).map((outcome) => ({ level, outcome })),
+    );
+  const [shown] = [...failing(isBroken), ...(isStrict ? failing(hasError) : [])];
+  const order =
+    shown === undefined ? "" : `\n${orderText(race, shown.level, shown.outcome, width)}`;
+  return `${title}\n\n${levels}${order}${notesText(notesOf(race))}`;
 }
 
-/** Renders the message of a failing test, which lists only the broken outcomes. */
-export function failureText(race: Race, width: number): string {
+/** Renders the message of a failing test, which lists only the outcomes that fail it. */
+export function failureText(race: Race, width: number, isStrict = false): string {
   const [level] = race.levels;
-  const worst = level?.outcomes.find(isBroken);
   if (level === undefined) throw new Error("no level was raced");
-  const { orders, broken, undecided, outcomes } = level;
+  const { orders, undecided, outcomes } = level;
+  const failing = outcomes.filter((one) => isBroken(one) || (isStrict && hasError(one)));
+  const count = failing.reduce((sum, outcome) => sum + BigInt(outcome.orders ?? 0), 0n);
   const who = race.transactions.join(" and ");
   const head =
     orders === null
       ? `The race between ${who} is not decided: ${undecided}`
-      : `${broken} of ${orders} interleavings of ${who} fail at ${level.level}`;
-  const ends = outcomes.filter(isBroken).map((outcome) => `  ${outcomeText(race, outcome)}\n`);
+      : `${count} of ${orders} interleavings of ${who} fail at ${level.level}`;
+  const ends = failing.map((outcome) => `  ${outcomeText(race, outcome)}\n`);
+  const [worst] = failing;
   const order = worst === undefined ? "" : `\n${orderText(race, level, worst, width)}`;
   return `${head}\n${ends.join("")}${order}`;
 }
 
-function levelText(race: Race, { level, orders, broken, undecided, outcomes }: RaceLevel): string {
+/** Renders the verdict on a level at which no order is broken. */
+export function holdsText({ rules }: Race, level: RaceLevel): string {
+  const errors = errorsAt(level).map(errorWords);
+  const all = `in all ${level.orders} interleavings`;
+  if (errors.length === 0) return `good ${all}`;
+  return [`${rules.length > 1 ? "the rules hold" : "the rule holds"} ${all}`, ...errors].join("; ");
+}
+
+export function notesText(notes: readonly string[]): string {
+  return notes.length === 0 ? "" : `\n${notes.map((note) => `Note: ${note}\n`).join("")}`;
+}
+
+function levelText(race: Race, found: RaceLevel, isStrict: boolean): string {
+  const { level, orders, broken, undecided, outcomes } = found;
   const head = level.padEnd("repeatable read".length + 2);
   const ends = outcomes.map((outcome) => `    ${outcomeText(race, outcome)}\n`).join("");
   if (orders === null) return `${head}NOT DECIDED: ${undecided}\n${ends}`;
   const verdict =
     broken === "0"
-      ? `good in all ${orders} interleavings`
+      ? `${isStrict && outcomes.some(hasError) ? "FAILED (--strict): " : ""}${holdsText(race, found)}`
       : `BROKEN in ${broken} of ${orders} interleavings`;
   return `${head}${verdict}\n${ends}`;
 }
 
 /** Renders an outcome, such as `22: "one ticket is sold once" is broken`. */
 function outcomeText({ transactions, rules }: Race, { orders, broken, ends }: RaceOutcome): string {
-  const rulesBroken = broken.map((rule) => `${ruleLabel(rules[rule])} is broken`);
+  const named = broken.filter((rule) => rules[rule]?.name !== errorRule);
+  const rulesBroken = named.map((rule) => `${ruleLabel(rules[rule])} is broken`);
   const others = ends.flatMap((end, who) => {
     if (end === "ok") return [];
     const name = transactions[who];
     if (end === "waits") return [`${name} is blocked forever`];
-    return [`${name} ${/^[0-9A-Z]{5}$/.test(end) ? refusalWords(end) : `threw: ${end}`}`];
+    return [`${name} ${isSqlState(end) ? refusalWords(end) : `threw: ${end}`}`];
   });
-  const told = [...rulesBroken, ...others].join("; ");
+  const unexpected = named.length < broken.length ? ["no serial order has this error"] : [];
+  const told = [...rulesBroken, ...others, ...unexpected].join("; ");
   return `${orders ?? "found"}: ${told === "" ? "all commit, every rule holds" : told}`;
 }
 
@@ -62,14 +88,15 @@ function orderText(
   width: number,
 ): string {
   const turns = walk(race, start, outcome.clearest);
-  const tables = (turns.at(-1)?.committed ?? []).map(({ name, columns, rows }) => {
-    const told = rows.map((row) => rowWords(columns, row)).join("; ");
-    return `  ${name}: ${told === "" ? "empty" : told}\n`;
-  });
-  const what = outcome.broken.map((rule) => ruleLabel(race.rules[rule])).join(" and ");
-  const does = what === "" ? "leaves a transaction blocked" : `breaks ${what}`;
-  return `The simplest interleaving that ${does} at ${level}:\n\n${lanesText(turns, race.transactions, width)}
-Final state:\n${tables.join("")}`;
+  const lanes = lanesText(foldTurns(race, turns), race.transactions, width);
+  return `The simplest interleaving that ${failureWords(race, outcome)} at ${level}:\n\n${lanes}
+Final state:\n${stateText(committedTables(race, race.initial), turns.at(-1)?.committed ?? [])}`;
+}
+
+function failureWords({ rules }: Race, { broken, ends }: RaceOutcome): string {
+  const named = broken.map((rule) => rules[rule]).filter((rule) => rule?.name !== errorRule);
+  if (named.length > 0) return `breaks ${named.map(ruleLabel).join(" and ")}`;
+  return ends.includes("waits") ? "leaves a transaction blocked" : "ends in this error";
 }
 
 /** Quotes a rule's name. The default rule's stored name is compared by `--expect`, so only its label differs. */

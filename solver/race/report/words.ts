@@ -1,4 +1,5 @@
 import type { RaceAnswer, RaceValue } from "@receipts/formats/solver/race.ts";
+import type { ErrorCount } from "../result/errors.ts";
 
 /** The meanings of the SQLSTATEs that are common in races. */
 const refusals: Readonly<Record<string, string>> = {
@@ -16,6 +17,15 @@ export function refusalWords(code: string, constraint?: string): string {
   const meaning = refusals[code];
   const where = constraint === undefined ? "" : ` (${constraint})`;
   return `failed: ${code}${meaning === undefined ? "" : `, ${meaning}`}${where}`;
+}
+
+/** Renders the orders that end in an error: `10 deadlock`, `2 end in 23505 (unique violation)`. */
+export function errorWords({ code, orders }: ErrorCount): string {
+  const verb = (stem: string) => `${orders} ${stem}${orders === "1" ? "s" : ""}`;
+  if (code === "40P01") return verb("deadlock");
+  if (code === "40001") return `${verb("need")} a retry (serialization failure)`;
+  const meaning = refusals[code];
+  return `${verb("end")} in ${code}${meaning === undefined ? "" : ` (${meaning})`}`;
 }
 
 const rowsMax = 5;

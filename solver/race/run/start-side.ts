@@ -88,7 +88,12 @@ export function startSide(
     side.isAtWork = false;
     bell.ring();
   };
-  const run = async () => call.run(connect, { step, setAtWork });
+  const setWaiting = (isAtWork: boolean) => {
+    // Like a full pool, a wait for another call makes turns depend on each other in ways that no lock shows.
+    slots.wasFull = true;
+    setAtWork(isAtWork);
+  };
+  const run = async () => call.run(connect, { step, setAtWork: setWaiting });
   void run().then(
     (returned) => end({ ok: true, returned }),
     (thrown: unknown) => end({ ok: false, thrown }),

@@ -1,0 +1,64 @@
+/** A token of SQL. `meta` is a psql meta-command, and `quoted` a string or a quoted name. */
+export type Token = {
+  readonly kind: "space" | "lineComment" | "blockComment" | "meta" | "quoted" | "word" | "symbol";
+  readonly text: string;
+  /** Whether the text ends before the closing quote or the end of the comment. */
+  readonly isUnclosed: boolean;
+};
+
+/** `\s` covers no-break spaces and the byte order mark, which come from web pages and word processors. */
+const patterns: readonly (readonly [Token["kind"], RegExp])[] = [
+  ["space", /[\s\u200B]+/y],
+  ["lineComment", /--[^\n\r]*/y],
+  ["meta", /\\[^\n\r]*/y],
+  ["word", /[^\s\u200B\0-/:-@[-^`{-\x7F](?:[^\s\u200B\0-/:-@[-^`{-\x7F]|\$)*/y],
+];
+
+const opening = /[eE]?'|"|\$(?:[\p{L}_][\p{L}\p{N}_]*)?\$|\/\*/uy;
+
+/** Returns the token that starts at an offset, by PostgreSQL's lexical rules. */
+export function tokenAt(sql: string, start: number): Token {
+  const open = matchAt(opening, sql, start);
+  if (open !== undefined) {
+    const end = endOf(open, sql, start + open.length);
+    const kind = open === "/*" ? "blockComment" : "quoted";
+    return { kind, text: sql.slice(start, end), isUnclosed: end === undefined };
+  }
+  for (const [kind, pattern] of patterns) {
+    const text = matchAt(pattern, sql, start);
+    if (text !== undefined) return { kind, text, isUnclosed: false };
+  }
+  return { kind: "symbol", text: sql.charAt(start), isUnclosed: false };
+}
+
+function matchAt(pattern: RegExp, sql: string, start: number): string | undefined {
+  pattern.lastIndex = start;
+  return pattern.exec(sql)?.[0];
+}
+
+/** Returns the offset after the delimiter that closes `open`. A doubled quote reads as two adjacent tokens. */
+function endOf(open: string, sql: string, from: number): number | undefined {
+  if (open === "/*") return commentEnd(sql, from);
+  if (/^e'$/i.test(open)) return escapeStringEnd(sql, from);
+  const at = sql.indexOf(open, from);
+  return at < 0 ? undefined : at + open.length;
+}
+
+function commentEnd(sql: string, from: number): number | undefined {
+  const delimiter = /\/\*|\*\//g;
+  delimiter.lastIndex = from;
+  for (let depth = 1; depth > 0; ) {
+    const found = delimiter.exec(sql);
+    if (found === null) return undefined;
+    depth += found[0] === "/*" ? 1 : -1;
+  }
+  return delimiter.lastIndex;
+}
+
+function escapeStringEnd(sql: string, from: number): number | undefined {
+  for (let at = from; at < sql.length; at += 1) {
+    if (sql[at] === "\\" || sql.startsWith("''", at)) at += 1;
+    else if (sql[at] === "'") return at + 1;
+  }
+  return undefined;
+}

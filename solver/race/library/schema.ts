@@ -1,0 +1,46 @@
+import type pg from "pg";
+import { isStatement, readScript } from "../file/statements.ts";
+import { loadSetup } from "../load-setup.ts";
+import { RaceProblem } from "../problem.ts";
+import type { DatabaseAddress } from "../run/session.ts";
+import type { Driver } from "./application-driver.ts";
+import type { RaceOfCalls } from "./types.ts";
+
+/** Creates the tables and rows of a race, from SQL or with the application's migrations. */
+export async function loadSchema(
+  place: DatabaseAddress,
+  schema: RaceOfCalls["schema"],
+  driver: Driver,
+): Promise<void> {
+  if (typeof schema === "function") return withPool(place, schema, driver);
+  const { items, problems } = readScript(schema);
+  const [problem] = problems;
+  if (problem !== undefined) throw schemaProblem(schema, problem);
+  await loadSetup(place, items.filter(isStatement)).catch((error: unknown) => {
+    throw error instanceof RaceProblem ? schemaProblem(schema, error) : error;
+  });
+}
+
+function schemaProblem(
+  schema: string,
+  { line = 1, message }: Pick<RaceProblem, "line" | "message">,
+): RaceProblem {
+  const text = schema.split("\n")[line - 1]?.trim();
+  return new RaceProblem(`Schema setup failed on line ${line}, "${text}": ${message}`);
+}
+
+/** Runs the migrations on an ordinary pool, outside the race. */
+async function withPool(
+  { host, database }: DatabaseAddress,
+  work: (pool: pg.Pool) => unknown,
+  driver: Driver,
+): Promise<void> {
+  const options = { host, database, user: "postgres", port: 5432, ssl: false };
+  // A library that takes the pool for options must reach this server too, and not that of PGHOST.
+  const pool = Object.assign(new driver.Pool(options), options);
+  try {
+    await work(pool);
+  } finally {
+    if (!pool.ending) await pool.end();
+  }
+}

@@ -1,0 +1,101 @@
+import pg from "pg";
+import type { ScriptStatement } from "./file/race-file.ts";
+import { controlOf } from "./file/statements.ts";
+import { RaceProblem } from "./problem.ts";
+import { connect, type DatabaseAddress, isFromServer, lineOf } from "./run/session.ts";
+
+/**
+ * Runs a setup script, which may be the output of pg_dump. Throws a `RaceProblem` with the line of the statement
+ * that fails.
+ *
+ * The statements share a transaction, so deferred constraints can span them. A statement that fails there, such
+ * as CREATE INDEX CONCURRENTLY, is tried again on its own after a commit.
+ */
+export async function loadSetup(
+  place: DatabaseAddress,
+  statements: readonly ScriptStatement[],
+): Promise<void> {
+  const last = statements.at(-1);
+  if (last === undefined) return;
+  const client = await connect(place);
+  try {
+    await client.query("begin");
+    for (const statement of statements) {
+      await run(client, statement).catch((error: unknown) => refuse(error, statement));
+    }
+    await client.query("commit").catch((error: unknown) => refuse(error, last));
+  } finally {
+    await client.end();
+  }
+}
+
+async function run(client: pg.Client, statement: ScriptStatement): Promise<void> {
+  const [first = "", second] = statement.words;
+  // pg_dump 17 sets this parameter, which older servers do not have.
+  if (first === "set" && second === "transaction_timeout") return;
+  if (controlOf(statement) === "begin") {
+    await client.query(`commit; ${statement.text}`);
+  } else if (controlOf(statement) !== undefined || /^(savepoint|release|rollback)$/.test(first)) {
+    await client.query(`${statement.text}; begin`);
+  } else if (!(await trySending(client, statement))) {
+    await client.query("commit");
+    await sendCreatingRoles(client, statement);
+    await client.query("begin");
+  }
+}
+
+async function trySending(client: pg.Client, statement: ScriptStatement): Promise<boolean> {
+  await client.query("savepoint yichus_setup");
+  try {
+    await send(client, statement);
+  } catch (error) {
+    if (!isFromServer(error)) throw error;
+    await client.query("rollback to yichus_setup");
+    return false;
+  }
+  await client.query("release yichus_setup");
+  return true;
+}
+
+/** A dump names its owners and grantees, but does not create them. */
+async function sendCreatingRoles(client: pg.Client, statement: ScriptStatement): Promise<void> {
+  const mayName = /^(alter|create|grant|revoke|set)$/.test(statement.words[0] ?? "");
+  const created = new Set<string>();
+  for (;;) {
+    try {
+      return await send(client, statement);
+    } catch (error) {
+      const role = isFromServer(error) && /^role "(.*)" does not exist$/s.exec(error.message)?.[1];
+      if (!role || !mayName || created.has(role)) throw error;
+      created.add(role);
+      await client.query(`create role ${pg.escapeIdentifier(role)}`);
+    }
+  }
+}
+
+/** The driver's internal connection, as a query receives it when the server asks for COPY data. */
+type CopyConnection = {
+  readonly sendCopyFromChunk: (chunk: Buffer) => void;
+  readonly endCopyFrom: () => void;
+};
+
+function send(client: pg.Client, { text, data = "" }: ScriptStatement): Promise<void> {
+  return new Promise((resolve, reject) => {
+    const query = Object.assign(new pg.Query(text), {
+      callback: (error: unknown) => (error ? reject(error) : resolve()),
+      handleCopyInResponse: (connection: CopyConnection) => {
+        connection.sendCopyFromChunk(Buffer.from(data));
+        connection.endCopyFrom();
+      },
+    });
+    client.query(query);
+  });
+}
+
+function refuse(error: unknown, { text, line, data }: ScriptStatement): never {
+  if (!isFromServer(error)) throw error;
+  const where = data === undefined ? "" : String(Reflect.get(error, "where"));
+  const row = /^COPY .*?, line (\d+)/m.exec(where)?.[1];
+  const position = row === undefined ? (error.position ?? "1") : String(text.length + 1);
+  throw new RaceProblem(error.message, line + lineOf(text, position) - 1 + Number(row ?? 0));
+}
