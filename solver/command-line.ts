@@ -255,7 +255,7 @@ Recomputes the sums, intervals, deferral reasons, orders and counts in an admiss
 uses neither the solver nor the Bosatsu evaluator, and lists the claims that only a rerun can verify.
 
 Exit codes: 0 every claim holds; 1 a claim is false, and its location is printed; 2 the file is not an
-admission result.`,
+admission result, or was written with --compact.`,
   operands: { file: { about: "a result file from `yichus admit --result`", reads: true } },
   run: async (given, world) =>
     (await import("./tasks/verify-certificate.ts")).verifyCertificate(given, world),

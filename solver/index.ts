@@ -117,6 +117,17 @@ export type Batch = Limits & {
   readonly state?: Source;
   /** A file name for the balances after the write. Its extension chooses CSV or JSON. */
   readonly nextState?: string;
+  /** Accepts a state that changed after the write that `carried` records. */
+  readonly acceptState?: boolean;
+  /** How the batch and the state are written. Each field is the flag of `yichus admit` with that name. */
+  readonly layout?: {
+    readonly keyColumn?: string;
+    readonly balanceColumn?: string;
+    readonly ignoreColumn?: readonly string[];
+    readonly scale?: number;
+    readonly amountField?: readonly string[];
+    readonly decimalMark?: "." | ",";
+  };
   /** Admit in arrival order (`greedy`, the default), or as many as possible. */
   readonly mode?: "greedy" | "maximum";
   /** Replay only the order of the write, or also adversarial orders (`all`, the default). */
@@ -167,6 +178,8 @@ export async function admit({
   carried,
   state,
   nextState: nextPath,
+  acceptState,
+  layout,
   explain = true,
   ...options
 }: Batch): Promise<Admission | Refused> {
@@ -182,6 +195,8 @@ export async function admit({
     carried,
     state,
     nextState: nextPath,
+    acceptState,
+    layout,
     tables: () => import("./admission/tables.ts"),
     options: given,
   });

@@ -30,10 +30,21 @@ const state = {
 const layout = {
   keyColumn: { takes: "name", about: "the column that contains the keys of the balances" },
   balanceColumn: { takes: "name", about: "the column that contains the balances" },
+  ignoreColumn: { takes: "name", about: "a CSV column that is not read", many: "repeated" },
   scale: {
     takes: "n",
     about: "decimal places of amounts and balances: with 2, 12.50 is 1250 units",
     whole: [0, 18],
+  },
+  amountField: {
+    takes: "name",
+    about: "a field that --scale applies to, if an input has several numbers",
+    many: "repeated",
+  },
+  decimalMark: {
+    takes: "mark",
+    about: "the decimal mark of CSV files, for numbers such as 12.000",
+    choices: [".", ","],
   },
 } as const;
 
@@ -53,6 +64,11 @@ specification's initial state. --next-state saves the balances after the write, 
 that is missing from the state is unknown, unless the specification's package exports a default:
 \`newcomers = Default(_ -> Some(0))\`.
 
+If the state has more than two columns, choose with --key-column and --balance-column; the others are copied
+to --next-state. An unknown column in a batch is an error unless --ignore-column names it. With --scale,
+amounts in the batch, the state and JSON rules are decimal numbers, while Bosatsu programs and result files
+count in whole units.
+
 If operations only debit and credit balances, a JSON rules file can replace the sources. No handlers are
 replayed in that case:
   {"operations": {"reserve": {"takes": ["show"], "amount": "seats"},
@@ -60,8 +76,8 @@ replayed in that case:
    "limits": {"not oversold": {"atLeast": 0}, "the hall": {"atMost": 150, "key": "late"}}, "newKeys": 0}
 
 With --carry, queued operations are decided before the batch, and the queue file is rewritten with the
-operations that are still waiting. The queue records a digest of the state, and rejects balances from
-before the previous write because they would be spent twice.
+operations that are still waiting. The queue records the admitted ids, and rejects a batch that repeats one.
+It also rejects any balances but those after the previous write, unless you pass --accept-state.
 
 Examples:
   yichus admit ledger.bosatsu ledger.spec.bosatsu ledger_handlers.bosatsu \\
@@ -80,6 +96,7 @@ the handlers drift from the specification; 2 could not run, and no result was wr
       about: "save the balances after the write to this file",
       writes: true,
     },
+    acceptState: { about: "with --carry, accept balances that changed after the previous write" },
     ...layout,
     compact: { about: "write a compact result, about the size of the batch" },
   },
@@ -141,6 +158,7 @@ Press Ctrl-C to stop.`,
   flags: {
     ...batch,
     state,
+    ...layout,
     mode: admitFlags.mode,
     searchBound: admitFlags.searchBound,
   },

@@ -25,7 +25,11 @@ import { verificationSchema } from "./ledger/verification.ts";
 import { benchmarkSchema } from "./site/benchmark.ts";
 import { admissionSchema, newerAdmissionSchema } from "./solver/admission.ts";
 import { compactSchema } from "./solver/compact.ts";
-import { deferredOfStateSchema, deferredSchema } from "./solver/deferred-schema.ts";
+import {
+  deferredOfStateSchema,
+  deferredSchema,
+  deferredWithIdsSchema,
+} from "./solver/deferred-schema.ts";
 import { interleavingSchema } from "./solver/interleaving.ts";
 import { raceSchema } from "./solver/race.ts";
 import { referenceSchema } from "./solver/reference.ts";
@@ -45,6 +49,7 @@ export const documentSchemas: ReadonlyMap<string, z.core.$ZodType> = byName([
   compactSchema,
   deferredSchema,
   deferredOfStateSchema,
+  deferredWithIdsSchema,
   deployDiffSchema,
   eventsSchema,
   firstEventsSchema,

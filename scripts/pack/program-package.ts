@@ -26,6 +26,7 @@ const contents = {
       "docs/admit/quick-start.md",
       "docs/admit/rules.md",
       "docs/admit/batches.md",
+      "docs/admit/tables.md",
       "docs/admit/library.md",
       "docs/admit/guarantees.md",
       "docs/admit/limitations.md",

@@ -5,10 +5,17 @@ import { type CompileOptions, compile } from "../bosatsu/compile.ts";
 import { EvaluationLimit } from "../bosatsu/evaluate/limit.ts";
 import type { Source } from "../bosatsu/tree/source.ts";
 import { type Fault, FaultError } from "../program/fault.ts";
-import { type Findings, findingsOf, oneFinding, tooLarge } from "../program/findings.ts";
+import {
+  type Findings,
+  findingsOf,
+  oneFinding,
+  tooLarge,
+  withWarnings,
+} from "../program/findings.ts";
 import { isUndecided } from "./decide/question.ts";
 import type { Judged } from "./judge.ts";
 import { type Compiled, type JudgeOptions, judge, withOwn } from "./judge.ts";
+import type { Layout } from "./layout/layout.ts";
 import type { Program } from "./program/program.ts";
 import { Contradiction } from "./replay/replay.ts";
 import { type AdmissionFiles, resultInParts } from "./result/result.ts";
@@ -22,12 +29,15 @@ export type Submission = {
   /** True when the sources were generated from a JSON declaration, so the user wrote no handlers. */
   readonly isDeclared?: boolean | undefined;
   readonly batch: GivenFile;
-  /** What earlier batches have left out; a file of schema `yichus.deferred/1`. */
+  /** What earlier batches have left out; a file of schema `yichus.deferred`. */
   readonly carried?: Source | undefined;
+  /** Accepts a state other than the one that `carried` expects. */
+  readonly acceptState?: boolean | undefined;
   /** The balances to start from, in place of those of the specification. */
   readonly state?: GivenFile | undefined;
   /** The path for the state after the write, which is encoded only if this is set. */
   readonly nextState?: string | undefined;
+  readonly layout?: Layout | undefined;
   /** Loads support for states and for batches other than JSON arrays. Pages leave it out. */
   readonly tables?: (() => Promise<{ readonly tables: Tables }>) | undefined;
   readonly options: AdmitOptions;
@@ -61,10 +71,11 @@ export async function admit(submission: Submission): Promise<Admitted> {
   });
   if (compilation.failed) return refuse();
   try {
-    const decided = await admitCompiled(withOwn(compilation, sources), submission);
-    return { ...decided, ...(await findingsOf({ ...compilation, ok: true }, batch)) };
+    const { warnings, ...decided } = await admitCompiled(withOwn(compilation, sources), submission);
+    const findings = await findingsOf({ ...compilation, ok: true }, batch);
+    return { ...decided, ...withWarnings(findings, warnings) };
   } catch (error) {
-    if (error instanceof FaultError) return refuse(error.fault);
+    if (error instanceof FaultError) return refuse(withoutGenerated(error.fault));
     if (error instanceof EvaluationLimit) return { status: 2, ...tooLarge(error) };
     if (!(error instanceof Contradiction)) throw error;
     const message = `Internal error in the solver, not in your program: ${error.message}.`;
@@ -72,11 +83,20 @@ export async function admit(submission: Submission): Promise<Admitted> {
   }
 }
 
+/** Replaces a position in the program generated from JSON rules, which the user never sees, with the path. */
+function withoutGenerated(fault: Fault): Fault {
+  const { at, message } = fault;
+  if (at.tag !== "source" || !at.place.path.endsWith(".json")) return fault;
+  return { ...fault, at: { tag: "sources" }, message: `${at.place.path}: ${message}` };
+}
+
 async function admitCompiled(compiled: Compiled, submission: Submission) {
-  const { batch, carried, state, nextState, options } = submission;
+  const { batch, carried, state, nextState, options, acceptState } = submission;
+  const { scale = 0 } = submission.layout ?? {};
   const { state: given, ...files } = await digests(submission);
-  const queue = carried && (await import("./state/queue.ts")).readQueue(carried, given);
-  const { states, readerFor } = await readersOf(submission);
+  const queue =
+    carried && (await import("./state/queue.ts")).readQueue(carried, given, { scale, acceptState });
+  const { states, readerFor } = await readersOf(submission, queue?.batchNumber);
   const judged = judge(compiled, batch.text, {
     ...options,
     carried: queue,
@@ -90,20 +110,26 @@ async function admitCompiled(compiled: Compiled, submission: Submission) {
     ...files,
     ...(given === undefined ? {} : { state: { ...given, keys: size } }),
     ...(submission.isDeclared === true ? { handlers: "none" } : {}),
+    ...(scale === 0 ? {} : { scale }),
   });
   const deferred = await queue?.textAfter(judged, { given, next });
-  return { status: isClean(judged) ? 0 : 1, admission, deferred, nextState: next } as const;
+  const status = isClean(judged) ? 0 : 1;
+  const warnings = states?.warnings ?? [];
+  return { status, admission, deferred, nextState: next, warnings } as const;
 }
 
 /** Loads the readers for a state and for a batch other than a JSON array, if the submission needs them. */
-async function readersOf({ batch, state, nextState, tables: load }: Submission) {
+async function readersOf(submission: Submission, batchNumber: number | undefined) {
+  const { batch, state, nextState, layout, tables: load } = submission;
   const isAboutState = state !== undefined || nextState !== undefined;
-  const isOther = !isJsonArray(batch);
+  const isOther = !isJsonArray(batch) || (layout?.scale ?? 0) > 0;
   const tables = isAboutState || isOther ? (await load?.())?.tables : undefined;
   return {
-    states: isAboutState ? tables?.givenStates() : undefined,
+    states: isAboutState ? tables?.givenStates(layout) : undefined,
     readerFor:
-      isOther && tables ? (program: Program) => tables.otherReader(program, batch) : undefined,
+      isOther && tables
+        ? (program: Program) => tables.otherReader(program, batch, { ...layout, batchNumber })
+        : undefined,
   };
 }
 

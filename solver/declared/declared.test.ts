@@ -64,7 +64,36 @@ test.each([
     '{"operations": {"a": {"amount": "x"}}}',
     " at /operations/a: expected at least one field in takes or adds",
   ],
-  ['{"operations": {}, "limits": {"a": {}}}', " at /limits/a: expected either atLeast or atMost"],
+  ['{"operations": {}}', " at /operations: expected at least one operation"],
+  [
+    '{"operations": {"a": {"adds": ["k"]}}, "limits": {"a": {}}}',
+    " at /limits/a: expected either atLeast or atMost",
+  ],
+  [
+    '{"operations": {"a": {"adds": ["k"], "amount": "k"}}}',
+    " at /operations/a: expected an amount field that is not also in takes, adds or notes",
+  ],
+  [
+    '{"operations": {"a": {"adds": ["k"]}}, "newKeys": 0.25}',
+    ' at /newKeys: "0.25" is not an integer; for decimal amounts, pass --scale 2',
+  ],
 ])("%s is refused with its place", (text, why) => {
   expect(readDeclaration(text)).toBe(why);
+});
+
+test.each([
+  [{ inc: { adds: ["k"] } }, "/operations/inc: the name inc is reserved; rename the operation"],
+  [{ a: { adds: ["now"] } }, "/operations/a: the name now is reserved; rename the field"],
+  [
+    { top_up: { adds: ["k"] }, topUp: { adds: ["k"] } },
+    "/operations/topUp: the name is too similar to top_up; rename one of them",
+  ],
+])("a name that breaks the generated program is reported: %j", async (operations, why) => {
+  const text = JSON.stringify({ operations });
+  expect(await programOf({ path: "r.json", text })).toBe(`r.json: at ${why}.`);
+});
+
+test("a reserved name is accepted if the generated program does not use it", async () => {
+  const text = '{"operations": {"inc": {"takes": ["k"]}}}';
+  expect(await programOf({ path: "r.json", text })).toMatchObject({ path: "r.json" });
 });

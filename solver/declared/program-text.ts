@@ -50,7 +50,7 @@ balances = cell("balances", opening)`,
 }
 
 /** Turns `reserve_seat` into `ReserveSeat`. */
-function typeName(operation: string): string {
+export function typeName(operation: string): string {
   return operation.replaceAll(/(?:^|_)([a-z0-9])/g, (_, letter: string) => letter.toUpperCase());
 }
 

@@ -28,3 +28,17 @@ export function oneFinding(code: string, message: string): Findings {
   const problem = { code, severity: "error", message, hint: undefined, place: undefined } as const;
   return { diagnostics: [problem], problems: `${message}\n` };
 }
+
+/** Adds warnings about the user's data, as lints without a place. */
+export function withWarnings(findings: Findings, warnings: readonly string[]): Findings {
+  const lint = {
+    code: "SuspectData",
+    severity: "lint",
+    hint: undefined,
+    place: undefined,
+  } as const;
+  return {
+    diagnostics: [...findings.diagnostics, ...warnings.map((message) => ({ ...lint, message }))],
+    problems: findings.problems + warnings.map((message) => `Warning: ${message}\n`).join(""),
+  };
+}

@@ -3,21 +3,20 @@ import { type AdmissionInParts, admissionText } from "@receipts/formats/solver/a
 import type { GivenFile, Submission } from "../admission/admit.ts";
 import { admit } from "../admission/admit.ts";
 import type { Mode } from "../admission/decide/decide.ts";
+import type { Layout } from "../admission/layout/layout.ts";
 import type { ReplayOption } from "../admission/replay/orders.ts";
 import type { Source } from "../bosatsu/tree/source.ts";
 import { reportFaults } from "./refusal.ts";
 import { type ReadText, readSources, readText } from "./sources.ts";
 
-type Options = {
+type Options = Layout & {
   readonly paths: readonly string[];
   readonly batch: string;
   readonly result: string | undefined;
   readonly carry: string | undefined;
   readonly state?: string | undefined;
   readonly nextState?: string | undefined;
-  readonly keyColumn?: string | undefined;
-  readonly balanceColumn?: string | undefined;
-  readonly scale?: number | undefined;
+  readonly acceptState?: boolean;
   readonly compact?: boolean;
   readonly tables?: Submission["tables"];
   readonly searchBound: number;
@@ -36,6 +35,8 @@ export async function admitBatch(options: Options, world: World): Promise<number
   const admitted = await admit({
     ...given,
     nextState: options.nextState,
+    acceptState: options.acceptState,
+    layout: options,
     tables: options.tables,
     options: {
       lints: options.warn ? "warn" : "error",
@@ -92,7 +93,7 @@ async function readGiven(options: Options, files: Files): Promise<Given | string
   const reading = readSources(files, options.paths);
   if (!reading.ok) return [...reading.faults];
   const { tables } = options;
-  const declared = await withDeclared(reading.sources, tables);
+  const declared = await withDeclared(reading.sources, options);
   if (typeof declared === "string") return [declared];
   const batch = await readSaved(files, options.batch, tables);
   if (!batch.ok) return [batch.fault];
@@ -127,12 +128,12 @@ type Declared = Pick<Submission, "sources" | "isDeclared">;
 /** Turns JSON declarations into Bosatsu sources, or returns an error message. */
 async function withDeclared(
   sources: readonly Source[],
-  load: Submission["tables"],
+  { tables: load, scale }: Options,
 ): Promise<Declared | string> {
   const isDeclared = sources.some(({ path }) => path.endsWith(".json"));
   if (load === undefined || !isDeclared) return { sources };
   const { programOf } = (await load()).tables;
-  const made = await Promise.all(sources.map(programOf));
+  const made = await Promise.all(sources.map((source) => programOf(source, { scale })));
   const fault = made.find((each) => typeof each === "string");
   if (fault !== undefined) return fault;
   return { sources: made.filter((each) => typeof each !== "string"), isDeclared: true };

@@ -1,4 +1,5 @@
 import { admissionSubjects } from "./admission.ts";
+import { tableSubjects } from "./admission-tables.ts";
 import { interleavingSubjects } from "./interleaving.ts";
 import { languageSubjects } from "./language.ts";
 import { ledgerSubjects } from "./ledger.ts";
@@ -9,6 +10,7 @@ import type { Subject } from "./subject.ts";
 export const subjects: readonly Subject[] = [
   ...languageSubjects,
   ...admissionSubjects,
+  ...tableSubjects,
   ...interleavingSubjects,
   ...ledgerSubjects,
   ...publishingSubjects,

@@ -1,3 +1,4 @@
+import { scaledText } from "../tables/scaled-number.ts";
 import type {
   Admission,
   AdmissionKey,
@@ -15,6 +16,14 @@ import type { AdmissionInParts } from "./admission-text.ts";
  * that shows them as markup must do that.
  */
 
+/** The decimal places that a result's whole units are shown with. */
+type Scale = Admission["scale"];
+
+/** Formats whole units as the user writes amounts. */
+export function amountText(units: string, scale: Scale): string {
+  return scale === undefined ? units : scaledText(BigInt(units), { scale });
+}
+
 /** Returns a line such as `5 admitted, 3 deferred, 0 inconclusive`. */
 export function countsOf(operations: Iterable<Pick<AdmissionOperation, "verdict">>): string {
   const counts = { admitted: 0, deferred: 0, inconclusive: 0, refused: 0 };
@@ -26,17 +35,20 @@ export function countsOf(operations: Iterable<Pick<AdmissionOperation, "verdict"
 /** Returns sentences that explain why the operation was not admitted; none if it was. */
 export function sentencesOf(
   operation: AdmissionOperation,
-  admission: Pick<Admission, "replay">,
+  admission: Pick<Admission, "replay" | "scale">,
 ): readonly string[] {
+  const { scale } = admission;
   switch (operation.verdict) {
     case "admitted":
       return [];
     case "deferred":
       return [
         ...operation.why.flatMap((why) =>
-          "bound" in why ? boundSentences(operation.id, why) : propertySentences(operation.id, why),
+          "bound" in why
+            ? boundSentences(operation.id, why, scale)
+            : propertySentences(operation.id, why),
         ),
-        ...rangeSentence(operation),
+        ...rangeSentence(operation, scale),
         ...(operation.fitsAfterWrite === true
           ? [`${operation.id} would fit on its own after this write.`]
           : []),
@@ -50,19 +62,20 @@ export function sentencesOf(
   }
 }
 
-function boundSentences(id: string, why: BoundWhy): readonly string[] {
+function boundSentences(id: string, why: BoundWhy, scale: Scale): readonly string[] {
   const { bound, key, limit, initial, headroom, need, shortfall, heldBy } = why;
+  const amount = (units: string): string => amountText(units, scale);
   const isFloor = heldBy.side === "debits";
-  const rule = `${bound} (${key} ${isFloor ? "at least" : "at most"} ${limit})`;
+  const rule = `${bound} (${key} ${isFloor ? "at least" : "at most"} ${amount(limit)})`;
   const direction = isFloor ? "takes" : "adds";
   const whole = isFloor ? subtract(initial, limit) : subtract(limit, initial);
-  const reserved = `${heldBy.total} of ${whole} is reserved by ${holderNames(heldBy)}`;
+  const reserved = `${amount(heldBy.total)} of ${amount(whole)} is reserved by ${holderNames(heldBy)}`;
   const held = heldBy.upTo === 0 ? "" : ` (${reserved})`;
   return [
-    `${id} is deferred by ${rule}: it ${direction} ${need}, but the headroom is ${headroom}${held}, so it is ${shortfall} short.`,
+    `${id} is deferred by ${rule}: it ${direction} ${amount(need)}, but the headroom is ${amount(headroom)}${held}, so it is ${amount(shortfall)} short.`,
     ...smallestSentence(why),
     ...repairSentence(id, why),
-    `It would fit ${changeNeeded(why)}${smallerChange(why)}.`,
+    `It would fit ${changeNeeded(why, scale)}${smallerChange(why, scale)}.`,
   ];
 }
 
@@ -79,17 +92,17 @@ function repairSentence(id: string, { repair }: BoundWhy): readonly string[] {
   return [`Without ${holderNames({ ...repair, upTo: repair.count })}, ${id} would fit.`];
 }
 
-function changeNeeded({ key, admissibleIf }: BoundWhy): string {
+function changeNeeded({ key, admissibleIf }: BoundWhy, scale: Scale): string {
   return admissibleIf.depositAtLeast === undefined
-    ? `with ${admissibleIf.withdrawalAtLeast ?? "0"} less on ${key} at the start`
-    : `with ${admissibleIf.depositAtLeast} more on ${key} at the start`;
+    ? `with ${amountText(admissibleIf.withdrawalAtLeast ?? "0", scale)} less on ${key} at the start`
+    : `with ${amountText(admissibleIf.depositAtLeast, scale)} more on ${key} at the start`;
 }
 
 /** Suggests a smaller change of the key. That change need not be a number in the input. */
-function smallerChange({ heldBy, admissibleIf }: BoundWhy): string {
+function smallerChange({ heldBy, admissibleIf }: BoundWhy, scale: Scale): string {
   const most = admissibleIf.amountAtMost;
   if (BigInt(most) <= 0n) return "";
-  return `, or if it ${heldBy.side === "debits" ? "took" : "added"} at most ${most}`;
+  return `, or if it ${heldBy.side === "debits" ? "took" : "added"} at most ${amountText(most, scale)}`;
 }
 
 function propertySentences(
@@ -114,15 +127,18 @@ function propertySentences(
 }
 
 /** Returns a sentence such as `t4 is admitted only if it takes at most 50 from A.` */
-function rangeSentence({
-  id,
-  effects,
-  admittedIff: range,
-}: Extract<AdmissionOperation, { readonly verdict: "deferred" }>): readonly string[] {
+function rangeSentence(
+  {
+    id,
+    effects,
+    admittedIff: range,
+  }: Extract<AdmissionOperation, { readonly verdict: "deferred" }>,
+  scale: Scale,
+): readonly string[] {
   if (range === undefined) return [];
   const change = changeOf(effects);
   const where = change.key === undefined ? "" : ` ${change.preposition} ${change.key}`;
-  const ends = endsOf(range);
+  const ends = endsOf(range, scale);
   const said =
     ends === undefined
       ? `only if it ${change.verb} nothing`
@@ -136,14 +152,16 @@ function rangeSentence({
  * Returns the range's limits as phrases, or undefined if no positive amount fits. Negative amounts move
  * the other way and are never suggested.
  */
-export function endsOf({
-  amountAtLeast,
-  amountAtMost,
-}: AdmittedIff): readonly string[] | undefined {
+export function endsOf(
+  { amountAtLeast, amountAtMost }: AdmittedIff,
+  scale?: Scale,
+): readonly string[] | undefined {
   if (amountAtMost !== null && BigInt(amountAtMost) <= 0n) return undefined;
   return [
-    ...(amountAtLeast === null || BigInt(amountAtLeast) <= 0n ? [] : [`at least ${amountAtLeast}`]),
-    ...(amountAtMost === null ? [] : [`at most ${amountAtMost}`]),
+    ...(amountAtLeast === null || BigInt(amountAtLeast) <= 0n
+      ? []
+      : [`at least ${amountText(amountAtLeast, scale)}`]),
+    ...(amountAtMost === null ? [] : [`at most ${amountText(amountAtMost, scale)}`]),
   ];
 }
 
@@ -167,13 +185,16 @@ export function changeOf(effects: AdmissionOperation["effects"]): Change {
 }
 
 /** Returns a sentence for each key that makes the batch depend on its order. */
-export function independenceSentences({ keys }: Pick<AdmissionInParts, "keys">): readonly string[] {
+export function independenceSentences({
+  keys,
+  scale,
+}: Pick<AdmissionInParts, "keys" | "scale">): readonly string[] {
   return dependences(keys).map(({ key, initial, initialAtLeast, initialAtMost }) => {
     const ends = [
-      ...(initialAtLeast === null ? [] : [`at least ${initialAtLeast}`]),
-      ...(initialAtMost === null ? [] : [`at most ${initialAtMost}`]),
+      ...(initialAtLeast === null ? [] : [`at least ${amountText(initialAtLeast, scale)}`]),
+      ...(initialAtMost === null ? [] : [`at most ${amountText(initialAtMost, scale)}`]),
     ];
-    const start = `starts with ${listed(ends)}; it starts with ${initial}`;
+    const start = `starts with ${listed(ends)}; it starts with ${amountText(initial, scale)}`;
     return `The whole batch stays within ${key}'s bounds in every order only if ${key} ${start}.`;
   });
 }

@@ -20,8 +20,9 @@ export type AdmissionInParts = Omit<Admission, "keys" | "operations"> & {
  */
 export function* admissionText(admission: AdmissionInParts): Generator<string> {
   const { keys, operations, ...others } = admission;
-  const { schema, state, handlers, sources, batch, carried, searchBound, mode, ...after } = others;
-  const before = { schema, state, handlers, sources, batch, carried, searchBound, mode };
+  const { schema, state, handlers, scale, sources, batch, carried, searchBound, mode, ...after } =
+    others;
+  const before = { schema, state, handlers, scale, sources, batch, carried, searchBound, mode };
   const head = JSON.stringify(before, null, 2).slice(0, -"\n}".length);
   yield `${head},\n  "keys": `;
   yield* listText(keys);

@@ -106,6 +106,8 @@ export const newerAdmissionSchema = z.strictObject({
   state: z.optional(z.strictObject({ ...file.shape, keys: count })),
   /** Operations were declared as data alone, so there was no handler to replay. */
   handlers: z.optional(z.literal("none")),
+  /** The decimal places of the user's amounts. All numbers in the result are in whole units. */
+  scale: z.optional(z.int().check(z.gte(1), z.lte(18))),
   ...before,
   operations: z.array(newerOperationSchema),
   ...after,

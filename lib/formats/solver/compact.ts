@@ -18,6 +18,7 @@ export const compactSchema = z.strictObject({
   schema: z.literal("yichus.compact/1"),
   state: whole.state,
   handlers: whole.handlers,
+  scale: whole.scale,
   sources: whole.sources,
   batch: whole.batch,
   carried: whole.carried,
@@ -52,11 +53,11 @@ export type Compact = z.infer<typeof compactSchema>;
 
 /** Yields the compact form in pieces, one operation per line. */
 export function* compactText(admission: AdmissionInParts): Generator<string> {
-  const { state, handlers, sources, batch, carried, searchBound, mode } = admission;
+  const { state, handlers, scale, sources, batch, carried, searchBound, mode } = admission;
   const { components, order, price, replay } = admission;
   const { bounds, keys } = numbered(admission.keys);
   const places = new Map(keys.map(([key], place) => [key, place]));
-  const before = { schema: "yichus.compact/1", state, handlers, sources, batch, carried };
+  const before = { schema: "yichus.compact/1", state, handlers, scale, sources, batch, carried };
   const rest = { searchBound, mode, bounds, keys, components, order, price, replay };
   yield `${JSON.stringify({ ...before, ...rest }).slice(0, -1)},"operations":[`;
   let separator = "\n";

@@ -21,10 +21,23 @@ export const deferredSchema = z.strictObject({
 
 const digest = z.string().regex(/^[0-9a-f]{64}$/);
 
-/** The version written with `--state`. */
+/** Version 2 ties the queue to a state. */
 export const deferredOfStateSchema = z.strictObject({
   schema: z.literal("yichus.deferred/2"),
   /** `next`: the state that the last write has left. `spent`: the one that it started from. */
   state: z.union([z.strictObject({ next: digest }), z.strictObject({ spent: digest })]),
   operations,
+});
+
+/** Version 3, which the program writes, also records the admitted ids. */
+export const deferredWithIdsSchema = z.strictObject({
+  schema: z.literal("yichus.deferred/3"),
+  state: z.strictObject({ next: digest.optional(), spent: digest.optional() }).optional(),
+  /** The number of batches that were decided with this queue. */
+  batches: z.int().min(0).max(1_000_000_000),
+  /** The decimal places of the amounts. The inputs in `operations` are in whole units. */
+  scale: z.int().min(0),
+  operations,
+  /** The ids of all admitted operations, oldest first. */
+  admitted: z.array(z.string()),
 });

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { ExactJson } from "../json/exact-json.ts";
 import { decodeDeferred, encodeDeferred } from "./deferred.ts";
-import { deferredSchema } from "./deferred-schema.ts";
+import { deferredSchema, deferredWithIdsSchema } from "./deferred-schema.ts";
 
 const input = new Map<string, ExactJson>([
   ["10", 9007199254740993n],
@@ -49,10 +49,21 @@ test("what is written is read again, nothing lost", () => {
 `);
 });
 
+test("a queue with a history is read back unchanged and matches its published schema", () => {
+  const state = { next: "a".repeat(64), spent: "b".repeat(64) };
+  const history = { batches: 2, scale: 2, admitted: ["t1", "row 2"] };
+  const text = encodeDeferred([], { ...history, state });
+  expect(decodeDeferred(text)).toEqual({ ok: true, operations: [], state, history });
+  expect(deferredWithIdsSchema.safeParse(JSON.parse(text)).error).toBeUndefined();
+});
+
 test.for([
   ["{", ""],
   ["[]", "/schema"],
-  ['{"schema": "yichus.deferred/3"}', "/schema"],
+  ['{"schema": "yichus.deferred/4"}', "/schema"],
+  ['{"schema": "yichus.deferred/2"}', "/state"],
+  ['{"schema": "yichus.deferred/3", "state": {"last": "a"}}', "/state"],
+  ['{"schema": "yichus.deferred/3", "batches": 1, "scale": 0, "admitted": [1]}', "/admitted"],
   ['{"schema": "yichus.deferred/1", "more": 1}', ""],
   ['{"schema": "yichus.deferred/1", "operations": {}}', "/operations"],
   [

@@ -2,8 +2,8 @@ import { type ExactJson, exactJsonText, isJsonArray, readExactJson } from "../js
 import { type BatchOperation, type BatchProblem, decodeOperations } from "./batch.ts";
 
 /**
- * Operations that were left out of a write and wait for the next batch, in the order they arrived. A
- * file of schema `yichus.deferred/1`: the operations as in a batch, each with its `age`.
+ * Operations that were left out of a write and wait for the next batch, in the order they arrived. A queue
+ * file lists the operations as in a batch, each with its `age`.
  */
 export type Deferred = BatchOperation & {
   /** The number of batches that have left it out. */
@@ -11,25 +11,44 @@ export type Deferred = BatchOperation & {
 };
 
 /**
- * The state that the queue belongs to. `next` is the digest of the state after the last write, if that was
- * saved. Otherwise `spent` is the digest of the state before it, which must not be used again.
+ * The state that the queue belongs to, by digest. `next` is the state after the last write, if that was
+ * saved. `spent` is the state before it, which must not be used again.
  */
-export type QueueState = { readonly next: string } | { readonly spent: string };
+export type QueueState = { readonly next?: string; readonly spent?: string };
+
+/** What a file of schema `yichus.deferred/3` records about earlier batches. */
+export type QueueHistory = {
+  /** The number of batches that were decided with this queue. */
+  readonly batches: number;
+  /** The decimal places of the amounts. Inputs in the queue are in whole units. */
+  readonly scale: number;
+  /** The ids of all admitted operations, oldest first. */
+  readonly admitted: readonly string[];
+};
 
 export type DecodedDeferred =
   | {
       readonly ok: true;
       readonly operations: readonly Deferred[];
-      /** Present in files of schema `yichus.deferred/2`. */
       readonly state?: QueueState | undefined;
+      readonly history?: QueueHistory | undefined;
     }
   | { readonly ok: false; readonly problem: BatchProblem };
 
-const schema = "yichus.deferred/1";
-const schemaWithState = "yichus.deferred/2";
+/** The fields of each schema version. Version 2 requires `state`; in version 3 it is optional. */
+const fieldsBySchema: ReadonlyMap<ExactJson | undefined, readonly string[]> = new Map([
+  ["yichus.deferred/1", ["schema", "operations"]],
+  ["yichus.deferred/2", ["schema", "state", "operations"]],
+  ["yichus.deferred/3", ["schema", "state", "batches", "scale", "operations", "admitted"]],
+]);
 
-/** Returns the queue's text, in schema version 2 if it belongs to a state. */
-export function encodeDeferred(operations: readonly Deferred[], state?: QueueState): string {
+const countMax = 1_000_000_000n;
+
+/** Returns the queue's text: in schema version 3 if it has a history, and otherwise in version 1. */
+export function encodeDeferred(
+  operations: readonly Deferred[],
+  history?: QueueHistory & { readonly state?: QueueState | undefined },
+): string {
   const items = operations.map(
     ({ id, operation, input, age }) =>
       new Map<string, ExactJson>([
@@ -39,11 +58,16 @@ export function encodeDeferred(operations: readonly Deferred[], state?: QueueSta
         ["age", BigInt(age)],
       ]),
   );
-  const file = new Map<string, ExactJson>([
-    ["schema", state === undefined ? schema : schemaWithState],
-    ...(state === undefined ? [] : [["state", new Map(Object.entries(state))] as const]),
+  const fields: readonly (readonly [string, ExactJson | undefined])[] = [
+    ["schema", `yichus.deferred/${history === undefined ? 1 : 3}`],
+    ["state", history?.state && new Map(Object.entries(history.state))],
+    ["batches", history?.batches],
+    ["scale", history?.scale],
     ["operations", items],
-  ]);
+    ["admitted", history?.admitted],
+  ];
+  const file = new Map<string, ExactJson>();
+  for (const [name, value] of fields) if (value !== undefined) file.set(name, value);
   return `${exactJsonText(file)}\n`;
 }
 
@@ -57,27 +81,48 @@ export function decodeDeferred(text: string): DecodedDeferred {
       problem: { code: "json", pointer: "", position: { line, column }, message },
     };
   }
-  const file = read.value;
-  const found = file instanceof Map ? file.get("schema") : undefined;
-  if (!(file instanceof Map) || (found !== schema && found !== schemaWithState)) {
-    return refuse("/schema", `expected an object whose schema is ${schema}`);
+  const file: ReadonlyMap<string, ExactJson> = read.value instanceof Map ? read.value : new Map();
+  const schema = file.get("schema");
+  const fields = fieldsBySchema.get(schema);
+  if (fields === undefined) {
+    return refuse("/schema", "expected an object whose schema is yichus.deferred/1, /2 or /3");
   }
-  const fields = found === schema ? ["schema", "operations"] : ["schema", "state", "operations"];
   const extra = [...file.keys()].find((key) => !fields.includes(key));
   if (extra !== undefined) return refuse("", `unknown field ${JSON.stringify(extra)}`);
   const decoded = decodeItems(file.get("operations") ?? []);
-  if (!decoded.ok || found === schema) return decoded;
+  if (!decoded.ok || schema === "yichus.deferred/1") return decoded;
   const state = queueStateIn(file.get("state"));
-  return state === undefined
-    ? refuse("/state", "expected the digest of a state as `next` or `spent`")
-    : { ...decoded, state };
+  if (state === undefined && (file.has("state") || schema === "yichus.deferred/2")) {
+    return refuse("/state", "expected the digest of a state as `next` or `spent`");
+  }
+  return schema === "yichus.deferred/2"
+    ? { ...decoded, state }
+    : withHistory({ ...decoded, state }, file);
 }
 
 function queueStateIn(json: ExactJson | undefined): QueueState | undefined {
-  if (!(json instanceof Map) || json.size !== 1) return undefined;
-  const [next, spent] = [json.get("next"), json.get("spent")];
-  if (typeof next === "string") return { next };
-  return typeof spent === "string" ? { spent } : undefined;
+  if (!(json instanceof Map) || json.size === 0) return undefined;
+  const isValid = [...json].every(
+    ([name, digest]) => (name === "next" || name === "spent") && typeof digest === "string",
+  );
+  return isValid ? Object.fromEntries(json) : undefined;
+}
+
+function withHistory(
+  queue: Extract<DecodedDeferred, { ok: true }>,
+  file: ReadonlyMap<string, ExactJson>,
+): DecodedDeferred {
+  const [batches, scale, ids = null] = ["batches", "scale", "admitted"].map((it) => file.get(it));
+  if (!isCount(batches)) return refuse("/batches", "expected the number of decided batches");
+  if (!isCount(scale)) return refuse("/scale", "expected a number of decimal places");
+  if (!isJsonArray(ids) || !ids.every((id) => typeof id === "string")) {
+    return refuse("/admitted", "expected an array of ids");
+  }
+  return { ...queue, history: { batches: Number(batches), scale: Number(scale), admitted: ids } };
+}
+
+function isCount(json: ExactJson | undefined): json is bigint {
+  return typeof json === "bigint" && json >= 0n && json <= countMax;
 }
 
 function decodeItems(items: ExactJson): DecodedDeferred {
@@ -85,7 +130,7 @@ function decodeItems(items: ExactJson): DecodedDeferred {
   const operations: ExactJson[] = [];
   for (const [at, item] of (isJsonArray(items) ? items : []).entries()) {
     const age = item instanceof Map ? item.get("age") : undefined;
-    if (!(item instanceof Map) || typeof age !== "bigint" || age < 1n || age > 1_000_000_000n) {
+    if (!(item instanceof Map) || !isCount(age) || age === 0n) {
       return refuse(
         `/operations/${at}/age`,
         "expected the number of batches that deferred the operation",

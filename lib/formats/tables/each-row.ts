@@ -2,12 +2,13 @@ import { rowAt, type Separator } from "./split-rows.ts";
 
 /**
  * Passes each row to `take`, split as by `splitRows`, and keeps none in memory. Returns the number of the
- * first row with a misplaced quote, or undefined.
+ * first row with a misplaced quote, or undefined. `trims` removes the spaces around unquoted cells.
  */
 export function eachRow(
   text: string,
   separator: Separator,
   take: (cells: readonly string[], row: number) => void,
+  trims = false,
 ): number | undefined {
   const quoteFrom = nextOf(text, '"');
   const turnFrom = nextOf(text, "\r");
@@ -17,12 +18,12 @@ export function eachRow(
     const end = found === -1 ? text.length : found;
     const turn = turnFrom(at);
     // A line without quotes, which a line feed ends, is split at once.
-    if (quoteFrom(at) > end && turn >= end - 1) {
+    if (!trims && quoteFrom(at) > end && turn >= end - 1) {
       take(text.slice(at, Math.min(turn, end)).split(separator), row);
       at = end + 1;
       continue;
     }
-    const split = rowAt(text, at, separator);
+    const split = rowAt(text, at, separator, trims);
     if (split === undefined) return row;
     take(split.cells, row);
     at = split.next;

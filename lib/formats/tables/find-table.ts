@@ -15,7 +15,7 @@ export type TableRow = { readonly row: number; readonly cells: readonly string[]
 
 export type TableProblem =
   | { readonly code: "empty" }
-  /** No row is a heading; `found` is the first that has words. */
+  /** No row is a heading; `found` is the one that was probably meant as one. */
   | { readonly code: "heading"; readonly row: number; readonly found: readonly string[] }
   /** A quote is not closed, or stands in a bare cell. */
   | { readonly code: "quote"; readonly row: number }
@@ -84,7 +84,16 @@ function withoutEmptyEnd(cells: readonly string[], least: number): readonly stri
   return cells.slice(0, Math.max(last + 1, least));
 }
 
+/** Reports the row that is most likely meant as the heading: the first with several cells, if any. */
 function withoutHeading(text: string): TableProblem {
+  const candidates = separators.flatMap((separator) => {
+    const split = splitRows(text, separator, aboveMax + 1);
+    const rows = split.ok ? split.value : [];
+    const at = rows.findIndex((cells) => headingOf(cells).length > 1);
+    return at === -1 ? [] : [{ row: at + 1, found: headingOf(rows[at] ?? []) }];
+  });
+  const [best] = candidates.sort((a, b) => a.row - b.row || b.found.length - a.found.length);
+  if (best !== undefined) return { code: "heading", ...best };
   const split = splitRows(text, ",", aboveMax + 1);
   if (!split.ok) return split.problem;
   const at = split.value.findIndex((cells) => headingOf(cells).length > 0);

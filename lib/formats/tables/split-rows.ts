@@ -33,12 +33,13 @@ export function rowAt(
   text: string,
   start: number,
   separator: Separator,
+  trims = false,
 ): { readonly cells: readonly string[]; readonly next: number } | undefined {
   const cells: string[] = [];
   for (let at = start; ; ) {
     const found = cellAt(text, at, formsOf[separator]);
     if (found === undefined) return undefined;
-    cells.push(found.cell);
+    cells.push(trims && !found.isQuoted ? found.cell.trim() : found.cell);
     at = found.next;
     if (found.end !== separator) return { cells, next: at };
   }
@@ -58,6 +59,7 @@ const formsOf: Readonly<Record<Separator, Forms>> = {
 
 type Cell = {
   readonly cell: string;
+  readonly isQuoted: boolean;
   /** The separator, a line's end, or nothing at the end of the text. */
   readonly end: string;
   readonly next: number;
@@ -75,7 +77,7 @@ function cellAt(text: string, at: number, { end, bare, blanks }: Forms): Cell | 
   const cell = isQuoted
     ? text.slice(start + 1, stop - 1).replaceAll('""', '"')
     : text.slice(at, stop);
-  return { cell, end: found[0], next: found.index + found[0].length };
+  return { cell, isQuoted, end: found[0], next: found.index + found[0].length };
 }
 
 /**

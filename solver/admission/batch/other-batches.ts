@@ -4,18 +4,41 @@ import { readBatch } from "@receipts/formats/solver/batch.ts";
 import { withoutMark } from "@receipts/formats/text/byte-order-mark.ts";
 import type { Source } from "../../bosatsu/tree/source.ts";
 import { sourcesFault } from "../../program/fault.ts";
+import { amountsByOperation, inUnits } from "../layout/amounts.ts";
 import type { Program } from "../program/program.ts";
-import type { BatchReader } from "../program/requests.ts";
-import { readTableBatch } from "./table-batch.ts";
+import { type BatchReader, readJson } from "../program/requests.ts";
+import { type BatchOptions, readTableBatch } from "./table-batch.ts";
 
-/** Reads a batch that does not begin as an array: JSON Lines, or a table. */
-export function otherReader(program: Program, { path }: Source): BatchReader {
+/** Reads a batch in any format, and converts its amounts to whole units if `options` declare a scale. */
+export function otherReader(
+  program: Program,
+  { path }: Source,
+  options: BatchOptions = {},
+): BatchReader {
   return (text, take) => {
     const plain = withoutMark(text);
-    if (plain.trim() === "" || /^\s*["\d-]*$/.test(plain.slice(0, 100)))
-      return readBatch(text, () => {});
-    if (!plain.trimStart().startsWith("{")) return readTableBatch(program, { path, text }, take);
-    return isOneObject(plain) ? readBatch(text, () => {}) : readLines({ path, text: plain }, take);
+    const start = plain.trimStart();
+    if (start.startsWith("[")) return readJson(text, scaling(program, options, take));
+    if (start === "" || /^\s*["\d-]*$/.test(plain.slice(0, 100))) return readBatch(text, () => {});
+    if (!start.startsWith("{")) return readTableBatch(program, { path, text }, take, options);
+    if (isOneObject(plain)) return readBatch(text, () => {});
+    return readLines({ path, text: plain }, scaling(program, options, take));
+  };
+}
+
+type Take = Parameters<BatchReader>[1];
+
+/** Wraps `take` to convert the amounts of JSON inputs. */
+function scaling(program: Program, options: BatchOptions, take: Take): Take {
+  const { scale = 0 } = options;
+  if (scale === 0) return take;
+  const byOperation = amountsByOperation(program, options);
+  return (operation, faultAt) => {
+    const amounts = byOperation.get(operation.operation) ?? new Set();
+    const input = inUnits(operation.input, { amounts, scale }, (pointer, why) =>
+      faultAt(`/input${pointer}`, why),
+    );
+    take({ ...operation, input }, faultAt);
   };
 }
 
@@ -27,10 +50,7 @@ function isOneObject(text: string): boolean {
 }
 
 /** Reads JSON Lines. Each line is parsed as a batch of one, so errors are worded as for arrays. */
-function readLines(
-  { path, text }: Source,
-  take: Parameters<BatchReader>[1],
-): BatchProblem | undefined {
+function readLines({ path, text }: Source, take: Take): BatchProblem | undefined {
   const lineOf = new Map<string, number>();
   for (const [at, line] of text.split("\n").entries()) {
     if (line.trim() === "") continue;

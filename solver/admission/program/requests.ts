@@ -25,7 +25,12 @@ export type ReadBatch = {
 };
 
 /** What earlier batches have left out, and the path of the file that holds it. */
-export type Queue = { readonly path: string; readonly operations: readonly Deferred[] };
+export type Queue = {
+  readonly path: string;
+  readonly operations: readonly Deferred[];
+  /** The ids that earlier batches admitted. */
+  readonly admitted?: ReadonlySet<string>;
+};
 
 /**
  * Reads the batch's text, each input by its handler's type, after the operations that `carried` holds.
@@ -61,6 +66,12 @@ export function readRequests(
     if (waitingIds.has(operation.id)) {
       const message = `the id ${JSON.stringify(operation.id)} is already used by a carried operation`;
       fault ??= faultAt("/id", message);
+    } else if (carried?.admitted?.has(operation.id) === true) {
+      fault ??= faultAt(
+        "/id",
+        `${JSON.stringify(operation.id)} was already admitted, according to ${carried.path}`,
+        "Remove the operation from the batch, or give it a new id if it is a new operation.",
+      );
     }
     read(operation, faultAt);
   });
@@ -84,7 +95,7 @@ export type BatchReader = (
   take: (operation: BatchOperation, faultAt: FaultAt) => void,
 ) => BatchProblem | undefined;
 
-const readJson: BatchReader = (text, take) =>
+export const readJson: BatchReader = (text, take) =>
   readBatch(text, (operation, index) =>
     take(operation, (pointer, message, hint) =>
       questionFault(`/${index}${pointer}`, message, hint),

@@ -20,7 +20,7 @@ import { idAt, operationEntries } from "./operations.ts";
 
 export type AdmissionFiles = Pick<
   Admission,
-  "sources" | "batch" | "carried" | "state" | "handlers"
+  "sources" | "batch" | "carried" | "state" | "handlers" | "scale"
 >;
 
 /**
@@ -66,8 +66,8 @@ const noReplay = {
 } as const;
 
 /** Returns whether the result needs version 2 of the schema. */
-function isNewer({ decision }: Judged, { state, handlers }: AdmissionFiles): boolean {
-  const isGiven = state !== undefined || handlers !== undefined;
+function isNewer({ decision }: Judged, { state, handlers, scale }: AdmissionFiles): boolean {
+  const isGiven = state !== undefined || handlers !== undefined || scale !== undefined;
   return isGiven || decision.reasons.some((reason) => reason?.reason === "refused");
 }
 

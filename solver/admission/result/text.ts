@@ -1,5 +1,6 @@
 import type { AdmissionOperation } from "@receipts/formats/solver/admission.ts";
 import {
+  amountText,
   countsOf,
   independenceSentences,
   replaySentence,
@@ -10,7 +11,7 @@ import type { AdmissionInParts } from "@receipts/formats/solver/admission-text.t
 /** Yields the report: one line per operation, then the totals, then any explanations. */
 export function* admissionLines(admission: AdmissionInParts, explain: boolean): Generator<string> {
   // Iterate only once, because each pass rebuilds the operations.
-  const rows = Array.from(admission.operations, rowOf);
+  const rows = Array.from(admission.operations, (each) => rowOf(each, admission.scale));
   yield* table(rows);
   yield "\n";
   for (const line of totals(admission, rows)) yield `${line}\n`;
@@ -60,14 +61,16 @@ function* sentences(admission: AdmissionInParts): Generator<string> {
   yield* independenceSentences(admission);
 }
 
-function remark(operation: AdmissionOperation): string {
+function remark(operation: AdmissionOperation, scale: number | undefined): string {
   switch (operation.verdict) {
     case "admitted":
       return operation.path === "search" ? "in the order found" : "in any order";
     case "deferred":
       return operation.why
         .map((why) =>
-          "bound" in why ? `${why.bound} on ${why.key}, ${why.shortfall} short` : why.property,
+          "bound" in why
+            ? `${why.bound} on ${why.key}, ${amountText(why.shortfall, scale)} short`
+            : why.property,
         )
         .join("; ");
     case "refused":
@@ -114,9 +117,9 @@ type Verdict = Pick<AdmissionOperation, "verdict">;
 
 type Row = Verdict & { readonly cells: readonly string[] };
 
-function rowOf(operation: AdmissionOperation): Row {
+function rowOf(operation: AdmissionOperation, scale: number | undefined): Row {
   const { id, operation: handler, verdict } = operation;
-  return { verdict, cells: [id, handler, verdict, remark(operation)] };
+  return { verdict, cells: [id, handler, verdict, remark(operation, scale)] };
 }
 
 function line(row: readonly string[], widths: readonly number[]): string {

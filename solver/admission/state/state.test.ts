@@ -35,7 +35,7 @@ test("two batches in a row spend no money twice, and a stale state is refused by
   const carried = { path: "queue.json", text: first.waiting ?? "" };
   const again = { sources: ledger, batch: [transfer("b", "A", "B", 150)], carried };
   expect(printedBy(await admit({ ...again, state }))).toContain(
-    "monday.csv is stale: queue.json expects the state after the previous write",
+    "monday.csv is stale: queue.json records these balances as the state before the previous write",
   );
   expect(printedBy(await admit(again))).toContain("requires a state, but --state is missing");
   state = { path: "tuesday.csv", text: first.nextState ?? "" };
@@ -58,7 +58,7 @@ test("without a file for the next state, the balances from before the write are 
     "s.csv is stale: q.json records these balances as the state before the previous write.",
   );
   const after = { path: "s.csv", text: "key,balance\nA,4\nB,1\n" };
-  await admitted({ sources: ledger, batch, state: after, carried });
+  await admitted({ sources: ledger, batch: [transfer("b", "A", "B", 1)], state: after, carried });
 });
 
 /** Files that say the same: A has 1200, and B 60. */
@@ -97,18 +97,18 @@ test.each([
   ["", "state: the file is empty."],
   ["A,200\nB,60\n", "state: row 1: the header row is missing."],
   ["account,balance\nA,5\nA,6\n", 'state: row 3: the key "A" appears twice.'],
-  ["account,balance\nA,5.5\n", 'state: row 2: column "balance": "5.5" is not an integer.'],
+  [
+    "account,balance\nA,5.5\n",
+    'state: row 2: column "balance": "5.5" is not an integer; for decimal amounts, pass --scale 1.',
+  ],
   ["account,free\nA,NaN\nB,60\n", 'state: row 2: column "free": "NaN" is not an integer.'],
   ["account,balance\nA,n/a\nB,60\n", 'state: row 2: column "balance": "n/a" is not an integer.'],
   ["account,balance\nA,\n", 'state: row 2: the column "balance" is empty.'],
   ["account,balance\n,5\n", 'state: row 2: the column "account" is empty.'],
-  [
-    'account,balance\nA,"1,000"\n',
-    '"1,000" is ambiguous (1000 or 1); remove the thousands separator',
-  ],
+  ['account,balance\nA,"1,000"\n', '"1,000" is ambiguous (1 or 1000); pass --decimal-mark'],
   [
     "account,owner,balance\nA,Ann,5\n",
-    'two columns, the key and its balance; found "account", "owner", "balance"',
+    'the key could be any of "account", "owner"; choose one with --key-column',
   ],
   ['account,balance\nA,"5\n', "state: row 2: unclosed quote"],
   ['{"A": 1.5}', "state: at /A: expected an integer"],

@@ -1,0 +1,266 @@
+import { runOverFiles } from "@receipts/command-line/run-over-files.ts";
+import { describe, expect, test } from "vitest";
+import { programText } from "../declared/program-text.ts";
+import { yichusInShell } from "../shell-commands.ts";
+
+type Files = Readonly<Record<string, string>>;
+
+const transfer = { takes: ["source"], adds: ["target"], amount: "amount" };
+const rulesWith = (limits: object = {}, rest: object = { newKeys: 0 }): string =>
+  JSON.stringify({
+    operations: { transfer },
+    limits: { floor: { atLeast: 0 }, ...limits },
+    ...rest,
+  });
+const batchOf = (...rows: string[]): string => `id,source,target,amount\n${rows.join("\n")}\n`;
+
+const usual: Files = {
+  "rules.json": rulesWith(),
+  batch: batchOf("rent,ann,bo,50"),
+  state: "account,balance\nann,200\nbo,60\n",
+};
+
+async function yichus(line: string, files: Files) {
+  const named = Object.entries({ ...usual, ...files }).map(([name, text]) => ({ name, text }));
+  const args = line.trim().split(" ");
+  const { files: saved, ...run } = await runOverFiles(yichusInShell, { args, files: named }, {});
+  const written: Files = Object.fromEntries(saved.map(({ name, text }) => [name, text]));
+  return { ...run, written };
+}
+
+const admit = (files: Files, flags = "") =>
+  yichus(`admit rules.json --batch batch --state state --next-state next ${flags}`, files);
+
+async function expectRefusal(running: ReturnType<typeof yichus>, message: string): Promise<void> {
+  const { exitCode, stdout, stderr, written } = await running;
+  expect(stderr).toContain(message);
+  expect({ exitCode, stdout, written }).toEqual({ exitCode: 2, stdout: "", written: {} });
+}
+
+const points = {
+  batch: "id;source;target;amount\nt1;ann;bo;2.000\n",
+  state: "account;balance\nann;12.000\nbo;250\n",
+};
+
+test.each<[string, Files, string, string]>([
+  ["a declared decimal mark", points, "--decimal-mark ,", "account;balance\nann;10000\nbo;2250\n"],
+  [
+    "points as the declared decimal mark",
+    points,
+    "--decimal-mark .",
+    "account;balance\nann;10\nbo;252\n",
+  ],
+  ["a scale of 0 with semicolons", points, "--scale 0", "account;balance\nann;10000\nbo;2250\n"],
+  [
+    "a decimal mark that another row shows",
+    { state: "account,balance\nann,12.000\nbo,1.000.000\n" },
+    "",
+    "account,balance\nann,11950\nbo,1000050\n",
+  ],
+  [
+    "decimal amounts",
+    { batch: batchOf("rent,ann,bo,12.5"), state: 'account,balance\nann,"$1,200.50"\nbo,60\n' },
+    "--scale 2",
+    "account,balance\nann,1188.00\nbo,72.50\n",
+  ],
+  [
+    "three decimal places",
+    { batch: batchOf("rent,ann,bo,1.250"), state: "account,balance\nann,12.000\n" },
+    "--scale 3",
+    "account,balance\nann,10.750\nbo,1.250\n",
+  ],
+  [
+    "decimal commas",
+    { state: "account;balance\nann;1.200,5\n" },
+    "--scale 2",
+    "account;balance\nann;1150,50\nbo;50,00\n",
+  ],
+  [
+    "decimal amounts in JSON",
+    {
+      batch: '[{"id":"a","operation":"transfer","input":{"source":"a","target":"b","amount":0.1}}]',
+      state: '{"a": 5, "b": "0.20"}',
+    },
+    "--scale 2",
+    '{\n  "a": "4.90",\n  "b": "0.30"\n}\n',
+  ],
+  [
+    "JSON records with other fields",
+    { state: '[{"k": "ann", "balance": 50.25}, {"k": "cy", "balance": 1, "tags": [7]}]' },
+    "--scale 2 --key-column k",
+    '[\n  {"k": "ann", "balance": "0.25", "tags": null},\n  {"k": "bo", "balance": "50.00", "tags": null},\n  {"k": "cy", "balance": "1.00", "tags": [ 7 ]}\n]\n',
+  ],
+  [
+    "keys that differ in a space",
+    { batch: batchOf("a,ann,cy ,1"), state: "account,balance\nann,200\ncy,7\ncy ,40\n" },
+    "",
+    'account,balance\nann,199\ncy,7\n"cy ",41\n',
+  ],
+  [
+    "a space after every separator",
+    { state: 'balance, account\n200, ann\n1, "cy "\n' },
+    "",
+    'balance,account\n150,ann\n50,bo\n1,"cy "\n',
+  ],
+  [
+    "chosen columns",
+    { state: 'no,owner,account,2025,free\n007,"Lee, ""A""",ann,1.5,200\n' },
+    "--key-column Account --balance-column free",
+    'no,owner,account,2025,free\n007,"Lee, ""A""",ann,1.5,150\n,,bo,,50\n',
+  ],
+  [
+    "ignored columns",
+    {
+      batch: "id,source,target,amount,created_at\nrent,ann,bo,50,2026-10-01\n",
+      state: "account,owner,balance\nann,Ann,200\n",
+    },
+    "--ignore-column created_at --ignore-column owner",
+    "account,owner,balance\nann,Ann,150\nbo,,50\n",
+  ],
+  [
+    "an id and a key named total",
+    { batch: batchOf("a,ann,total,5", "total,ann,bo,6") },
+    "",
+    "account,balance\nann,189\nbo,66\ntotal,5\n",
+  ],
+])("admit writes the right next state for %s", async (_, files, flags, next) => {
+  expect(await admit(files, flags)).toMatchObject({ exitCode: 0, stderr: "", written: { next } });
+});
+
+test.each<[Files, string, string]>([
+  [
+    points,
+    "",
+    'state: row 2: column "balance": "12.000" is ambiguous (12 or 12000); pass --decimal-mark',
+  ],
+  [{ batch: batchOf("a,ann,bo,12.500") }, "", '"12.500" is ambiguous (12.5 or 12500)'],
+  [{ batch: batchOf("a,ann,bo,12.345") }, "--scale 2", '"12.345" is ambiguous (12.345 or 12345)'],
+  [{ batch: batchOf('a,ann,bo,"1,234"') }, "--scale 3", '"1,234" is ambiguous (1.234 or 1234)'],
+  [{ batch: batchOf("a,ann,bo,12.50") }, "", "for decimal amounts, pass --scale 2"],
+  [{ batch: batchOf("a,ann,bo,0.125") }, "--scale 2", "more decimal places than --scale 2"],
+  [{ batch: batchOf("a,ann,bo,1.23457E+11") }, "", "was rounded by a spreadsheet"],
+  [{ batch: batchOf("a,ann,bo,1,200") }, "", `row 2: "200" is beyond the header's 4 columns`],
+  [{ state: "k,balance\nann,1,200\n" }, "", `row 2: "200" is beyond the header's 2 columns`],
+  [{ state: '{"ann": 0.1234567890123456}' }, "--scale 18", "may have lost digits"],
+  [{ batch: batchOf("rent,ann,,50") }, "", 'batch: row 2: the column "target" is empty'],
+  [
+    { batch: '{"id":"a","operation":"transfer","input":{"source":"ann","target":"","amount":1}}' },
+    "",
+    'The operation "a" has an empty key',
+  ],
+  [{ batch: batchOf("a,ann,bo ,1") }, "", 'would create the key "bo ", but state has "bo"'],
+  [{ state: "k,balance\nann,99\nbo ,1\n" }, "", 'would create the key "bo", but state has "bo "'],
+  [
+    { batch: batchOf("a,ann,bo,50", "Total,,,50") },
+    "",
+    'row 3: "Total" looks like a row of totals',
+  ],
+  [
+    { batch: "source,target,amount\nann,bo,5\nann,bo,6\nSumme,bo,11\n" },
+    "",
+    'row 4: "Summe" looks like a row of totals',
+  ],
+  [{ batch: "source,target,amount,when\n" }, "", 'Pass --ignore-column "when"'],
+  [{ batch: "source,target,amount,Amount\n" }, "", 'the column "Amount" appears twice'],
+  [{ state: "a;b;c\nann;1;2\n" }, "", 'found "a", "b", "c"; choose them with --key-column'],
+  [{}, "--key-column owner", 'there is no column "owner" among "account", "balance"'],
+  [{}, "--scale 2 --amount-field cost", "--amount-field cost: there is no such Int field"],
+  [
+    { "rules.json": rulesWith({ cap: { atMost: 100, key: "Bo" } }) },
+    "",
+    'state has no key "Bo", which the limit "cap" names.\n\nHint: Keys match exactly. Did you mean "bo"?',
+  ],
+  [
+    { "rules.json": rulesWith({ cap: { atMost: 9, sumOf: ["ann", "zed"] } }, {}) },
+    "",
+    'rules.json: The bound "cap" refers to the key "zed"',
+  ],
+])("admit refuses %j %s and writes nothing", (files, flags, message) =>
+  expectRefusal(admit(files, flags), message),
+);
+
+test.each<[Files, string]>([
+  [
+    { "rules.json": rulesWith({ cap: { atMost: 100, key: "bob" } }) },
+    'Warning: state has no key "bob", which the limit "cap" names; similar keys: "bo".\n',
+  ],
+  [
+    { state: "account,balance\nann,200\nbo,60\nTotal,260\n" },
+    'Warning: state: row 4: "Total" looks like a row of totals, but is read as a key. Delete the row if it is not one.\n',
+  ],
+  [{ "rules.json": rulesWith({ cap: { atMost: 100, key: "bo" } }), state: "k,v\nann,99\n" }, ""],
+])("admit decides %j with the warning %j", async (files, stderr) => {
+  expect(await admit(files)).toMatchObject({ exitCode: 0, stderr });
+});
+
+test("with --scale, limits are decimal amounts, and reports and explain print decimals", async () => {
+  const files = {
+    "rules.json": rulesWith({ cap: { atMost: 100, key: "bo" } }, { newKeys: "0.5" }),
+    batch: batchOf("a,ann,bo,39.99", "b,ann,bo,0.02", "c,ann,cy,1"),
+  };
+  const { stdout, written } = await admit(files, "--scale 2 --result r.json");
+  expect(stdout).toContain("cap on bo, 0.01 short");
+  expect(written["next"]).toBe("account,balance\nann,159.01\nbo,99.99\ncy,1.50\n");
+  expect(await yichus("verify-certificate r.json", written)).toMatchObject({ exitCode: 0 });
+  const compact = (await admit(files, "--scale 2 --result r.json --compact")).written;
+  expect((await yichus("explain r.json b", compact)).stdout).toContain(
+    "(bo at most 100.00): it adds 0.02, but the headroom is 0.01 (39.99 of 40.00 is reserved by a)",
+  );
+  await expectRefusal(yichus("verify-certificate r.json", compact), "without --compact");
+});
+
+test("with several numbers in an input, --scale applies only to the named fields", async () => {
+  const operations = { transfer: { ...transfer, notes: ["invoice"] } };
+  const text = programText({ operations, limits: {} }, { package: "P", about: "Transfers." });
+  const files = {
+    "p.bosatsu": text.replace('invoice: String = ""', "invoice: Int"),
+    batch: "source,target,amount,invoice\nann,bo,1.5,17\n",
+  };
+  const line = "admit p.bosatsu --batch batch --state state --scale 2 --format json";
+  await expectRefusal(yichus(line, files), "Transfer has several numeric fields: amount, invoice");
+  const { stdout } = await yichus(`${line} --amount-field amount`, files);
+  expect(JSON.parse(stdout).operations).toMatchObject([
+    { input: { amount: "150", invoice: "17" } },
+  ]);
+});
+
+describe("--carry", () => {
+  /** Runs a batch, and returns the files for the next run. */
+  async function after(files: Files, flags = ""): Promise<Files> {
+    const { exitCode, stderr, written } = await admit(files, `--carry queue ${flags}`);
+    expect({ exitCode, stderr }).toEqual({ exitCode: 0, stderr: "" });
+    return { queue: written["queue"] ?? "", state: written["next"] ?? "" };
+  }
+
+  test("an id that any earlier batch admitted is refused", async () => {
+    const second = await after({ ...(await after({})), batch: batchOf("tea,ann,bo,1") });
+    await expectRefusal(
+      admit(second, "--carry queue"),
+      'batch: row 2: id: "rent" was already admitted, according to queue',
+    );
+  });
+
+  test("rows without ids collide neither with queued nor with admitted rows", async () => {
+    const batch = "source,target,amount\nann,bo,500\nann,bo,5\n";
+    const second = await after({ ...(await after({ batch })), batch });
+    expect(JSON.parse(second["queue"] ?? "")).toMatchObject({
+      operations: [{ id: "row 2" }, { id: "row 2 of batch 2" }],
+      admitted: ["row 3", "row 3 of batch 2"],
+    });
+    expect(second["state"]).toBe("account,balance\nann,190\nbo,70\n");
+  });
+
+  test("a stale state is refused with the way to recover, and --accept-state continues", async () => {
+    const { queue = "" } = await after({ batch: batchOf("rent,ann,bo,50", "car,ann,bo,900") });
+    await expectRefusal(admit({ queue }, "--carry queue"), "Pass the balances after that write");
+    const deposited = { queue, batch: batchOf(), state: "account,balance\nann,1150\nbo,110\n" };
+    await expectRefusal(admit(deposited, "--carry queue"), "pass --accept-state");
+    const { state } = await after(deposited, "--accept-state");
+    expect(state).toBe("account,balance\nann,250\nbo,1010\n");
+  });
+
+  test("queued amounts are not read at another scale", async () => {
+    const files = await after({ batch: batchOf("car,ann,bo,900") }, "--scale 2");
+    await expectRefusal(admit(files, "--carry queue"), "Pass --scale 2 until the queue is empty");
+  });
+});
