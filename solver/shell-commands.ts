@@ -291,6 +291,14 @@ and no result was written.`,
       whole: [1, countMax],
       otherwise: runsMaxDefault,
     },
+    first: {
+      about: "stop at the first interleaving that breaks a rule, without counting the others",
+    },
+    logs: {
+      takes: "tables",
+      about:
+        "comma-separated tables in which the order, serial ids and times of inserted rows do not matter",
+    },
     ...format,
   },
   run: async ({ file, level, ...options }, { out, error, write, progress }) => {

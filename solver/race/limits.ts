@@ -14,3 +14,9 @@ export const retriesMax = 100;
 
 /** How long a call must be silent, with no timer or I/O of its own, before it is taken to wait for another call. */
 export const blockedMsMin = 1000;
+
+/** How many skipped orders are run, as a check of the reduction, before a pass is reported. */
+export const sampleMax = 8;
+
+/** From this run on, a violation is printed at once. A shorter race is about to print its result anyway. */
+export const earlyReportRuns = 20;

@@ -10,3 +10,8 @@ export class RaceProblem extends Error {
     if (line !== undefined) this.line = line;
   }
 }
+
+/** Stops an exploration without a verdict. Its message is the reason in the result. */
+export class Undecided extends Error {
+  override readonly name = "Undecided";
+}

@@ -20,6 +20,9 @@ export type Level = RaceLevel["level"];
 export type RaceOptions = {
   readonly levels: readonly Level[];
   readonly runs: number;
+  readonly first?: boolean | undefined;
+  /** The names of log tables, separated by commas. */
+  readonly logs?: string | undefined;
   readonly result?: string | undefined;
   readonly expect?: string | undefined;
   /** Whether a database error fails the race although the rules hold. */
@@ -94,13 +97,20 @@ function readInputs(path: string, { expect }: RaceOptions, world: RaceWorld): In
 async function race(
   path: string,
   { file, sha256 }: Inputs,
-  { levels, runs }: RaceOptions,
-  { progress }: RaceWorld,
+  { levels, runs, first, logs, expect }: RaceOptions,
+  { progress, error: warn, width }: RaceWorld,
 ): Promise<Race | Faults> {
   const source = { path: path.replaceAll("\\", "/"), sha256 };
+  const search = {
+    stopsAtFirst: first,
+    logs: logs?.split(",").map((name) => name.trim()),
+    // With --expect, a violation is not a failure.
+    onViolation:
+      expect === undefined ? (sofar: Race) => warn(`${raceText(sofar, width)}\n`) : undefined,
+  };
   try {
     return await useServer((folder) =>
-      raceFile(folder, file, { source, levels, runsMax: runs, onRun: progress }),
+      raceFile(folder, file, { source, levels, runsMax: runs, onRun: progress, ...search }),
     );
   } catch (error) {
     if (!(error instanceof RaceProblem)) throw error;

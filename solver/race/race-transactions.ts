@@ -7,7 +7,8 @@ import { rulesJudge } from "./file/rules.ts";
 import { loadSetup } from "./load-setup.ts";
 import { raceLevel } from "./race-level.ts";
 import { writeRace } from "./result/write-race.ts";
-import { type DatabaseAddress, inDatabase } from "./run/session.ts";
+import { inDatabase } from "./run/database.ts";
+import type { DatabaseAddress } from "./run/session.ts";
 import { openWorld } from "./run/world.ts";
 import { serialJudge, withDefaultRules } from "./serial.ts";
 
@@ -16,6 +17,12 @@ export type FileOptions = {
   readonly levels: readonly RaceLevel["level"][];
   readonly runsMax: number;
   readonly isEach?: boolean;
+  /** Whether to stop at the first order that is broken. */
+  readonly stopsAtFirst?: boolean | undefined;
+  /** The tables whose row order does not matter. */
+  readonly logs?: readonly string[] | undefined;
+  /** Called once for each level with the result so far, when an order is broken and the race goes on. */
+  readonly onViolation?: ((race: Race) => void) | undefined;
   /** Called after every order. */
   readonly onRun?: ((level: RaceLevel["level"], runs: number) => void) | undefined;
 };
@@ -28,24 +35,14 @@ export function raceFile(host: string, file: RaceFile, options: FileOptions): Pr
 async function raceIn(
   place: DatabaseAddress,
   file: RaceFile,
-  { source, levels, runsMax, isEach = false, onRun = () => undefined }: FileOptions,
+  { source, levels, runsMax, isEach = false, onRun, stopsAtFirst, logs, onViolation }: FileOptions,
 ): Promise<Race> {
   await loadSetup(place, file.setup);
-  const world = await openWorld(place, { setup: "", sides: file.transactions.length });
+  const world = await openWorld(place, { sides: file.transactions.length, logs });
   const varying: Varying = { columns: new Set(), places: new Set() };
   try {
     const types = await readTypeNames(world.observer);
     const calls = file.transactions.map((transaction) => callOf(transaction, types));
-    const explored = [];
-    for (const level of levels) {
-      const judge =
-        file.rules.length > 0
-          ? rulesJudge(world.observer, file)
-          : serialJudge(world, calls, { level, varying });
-      const heard = (runs: number) => onRun(level, runs);
-      const options = { level, judge, varying, isEach, runsMax, onRun: heard };
-      explored.push({ level, ...(await raceLevel(world, calls, options)) });
-    }
     const rules = file.rules.map(({ name, text }) => ({ name, sql: text }));
     const head = {
       source,
@@ -53,9 +50,32 @@ async function raceIn(
       transactions: file.transactions.map(({ name }) => name),
       rules,
     };
-    const race = writeRace(world, head, explored, varying);
+    const write = (found: Parameters<typeof writeRace>[2]) => {
+      const written = writeRace(world, head, found, varying);
+      return rules.length > 0 ? written : withDefaultRules(written);
+    };
+    const explored = [];
+    for (const level of levels) {
+      const judge =
+        file.rules.length > 0
+          ? rulesJudge(world.observer, file)
+          : serialJudge(world, calls, { level, varying });
+      const found = await raceLevel(world, calls, {
+        level,
+        judge,
+        varying,
+        isEach,
+        runsMax,
+        stopsAtFirst,
+        onRun: (runs) => onRun?.(level, runs),
+        onViolation: (sofar) => onViolation?.(write([{ level, ...sofar }])),
+      });
+      explored.push({ level, ...found });
+      if (found.isBroken && stopsAtFirst === true) break;
+    }
+    const race = write(explored);
     refuseIfNothingCommits(file.transactions, race);
-    return rules.length > 0 ? race : withDefaultRules(race);
+    return race;
   } finally {
     await world.close();
   }

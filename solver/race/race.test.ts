@@ -206,9 +206,9 @@ const faults: readonly (readonly [string, number | undefined, string])[] = [
     "no earlier statement read a column m (columns read: n)",
   ],
   [
-    `-- transaction a\ncreate table t (n int);${other}`,
+    `-- transaction a\ncreate table t as select 1 as n;${other}`,
     undefined,
-    "A transaction creates t; create it in the setup instead.",
+    "A transaction creates and fills t, but only the tables of the setup are compared with serial orders. Add a rule, or create the table in the setup.",
   ],
   [
     `-- transaction a\nselect 1;${other}\n-- rule: r\nselect 5;`,

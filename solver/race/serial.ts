@@ -104,8 +104,7 @@ function serialOrdersOf(
     const choose = (_: number, able: readonly number[]) =>
       places.find((place) => able.includes(place)) ?? -1;
     const { level, connectionsMax = Number.POSITIVE_INFINITY } = options;
-    const order = { level, connectionsMax, choose, known: [] };
-    await options.before?.();
+    const order = { level, connectionsMax, choose, known: [], before: options.before };
     const ran = await runOrder(world, alone, order);
     return { ran, tables: await world.readTables() };
   };

@@ -1,4 +1,4 @@
-import type { Race, RaceAnswer, RaceEnd, RaceStatement, RaceValue } from "./race.ts";
+import type { Race, RaceAnswer, RaceEnd, RaceLevel, RaceStatement, RaceValue } from "./race.ts";
 
 /** How many orders go on from a node. */
 export type OrdersLeft = {
@@ -30,6 +30,11 @@ export function ordersLeft({ nodes }: Pick<Race, "nodes">): readonly OrdersLeft[
 /** Returns whether an order ends with a broken rule or a transaction that waits forever. */
 export function isBroken({ broken, ends }: RaceEnd): boolean {
   return broken.length > 0 || ends.includes("waits");
+}
+
+/** Returns a level's explorations: its own, and the one with overlapping autocommit writes if it has that. */
+export function passesOf(level: RaceLevel): readonly RaceLevel[] {
+  return level.overlap === undefined ? [level] : [level, { level: level.level, ...level.overlap }];
 }
 
 /** A turn with its indexes resolved. */

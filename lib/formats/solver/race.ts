@@ -46,6 +46,20 @@ const outcome = z.strictObject({
   clearest: z.array(place),
 });
 
+/** The orders of one exploration. */
+const pass = z.strictObject({
+  /** All orders, and those that break a rule or leave somebody waiting; `null` where not decided. */
+  orders: z.nullable(bigCount),
+  broken: z.nullable(bigCount),
+  /** Why there are no counts; the nodes then hold only orders that were run. */
+  undecided: z.nullable(z.string()),
+  /** Where not decided: the nodes hold every order with at most this many preemptions. */
+  preemptions: z.optional(z.int().check(z.nonnegative())),
+  /** The broken ones first, then by their numbers of orders. */
+  outcomes: z.array(outcome),
+  start: place,
+});
+
 /**
  * Every order of the statements of some transactions, as a PostgreSQL server answered them. In a turn one
  * transaction sends its next statement; one that waits for a lock has no turn until it may go on. Whoever
@@ -62,14 +76,14 @@ export const raceSchema = z.strictObject({
   levels: z.array(
     z.strictObject({
       level: z.enum(["read committed", "repeatable read", "serializable"]),
-      /** All orders, and those that break a rule or leave somebody waiting; `null` where not decided. */
-      orders: z.nullable(bigCount),
-      broken: z.nullable(bigCount),
-      /** Why there are no counts; the nodes then hold only orders that were run. */
-      undecided: z.nullable(z.string()),
-      /** The broken ones first, then by their numbers of orders. */
-      outcomes: z.array(outcome),
-      start: place,
+      ...pass.shape,
+      /**
+       * A second exploration, in which an autocommit write and its commit are separate turns. It is present if
+       * there is such a write and the first exploration found no broken order.
+       */
+      overlap: z.optional(pass),
+      /** Sentences that qualify the verdict, such as what was not explored. */
+      notes: z.optional(z.array(z.string())),
     }),
   ),
   tables: z.array(z.strictObject({ name: z.string(), columns: z.array(z.string()) })),

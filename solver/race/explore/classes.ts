@@ -1,216 +1,222 @@
 import type { RaceEnd } from "@receipts/formats/solver/race.ts";
+import { isBroken } from "@receipts/formats/solver/race-walk.ts";
+import { sampleMax } from "../limits.ts";
+import { Undecided } from "../problem.ts";
 import type { Part } from "../run/footprint.ts";
 import type { TakenTurn } from "../run/run-order.ts";
-import { transactionIds } from "../run/transaction-ids.ts";
 import { isDependent, type Strictness } from "./dependence.ts";
-import type { Difference, Explored, Graph, Run } from "./graph.ts";
+import type { Comparer, Explored, Graph, Ran, Run } from "./graph.ts";
+import { sampleOrders } from "./sample.ts";
+import { search } from "./search.ts";
+import { type Event, graphOf, makeStates, type State, type States } from "./states.ts";
 
-/**
- * A turn, identified by its side and by the earlier turns that it depends on. It behaves the same in every
- * order with these causes.
- */
-type Event = {
-  readonly id: number;
-  readonly who: number;
-  readonly causes: readonly number[];
-  readonly turn: TakenTurn;
-  readonly parts: readonly Part[];
-};
-
-export type ClassOptions = Strictness & {
+export type ClassOptions = {
   readonly runsMax: number;
-  readonly difference: Difference;
+  readonly comparer: Comparer;
+  /** The names of the sides. */
+  readonly names: readonly string[];
+  /** Called after each order from the first broken one on. It may throw `Undecided` to stop. */
+  readonly onBroken: (graph: () => Graph) => void;
 };
 
-/** Stops an exploration without a verdict. */
-class Undecided extends Error {}
+/** Thrown when an order contradicts what the reduction predicted. Its message is written for the user. */
+export class Surprise extends Error {}
 
 /** Restarts the exploration with a stricter dependence between turns. */
 class Restart extends Error {
   readonly strictness: Strictness;
 
   constructor(strictness: Strictness) {
-    super("the exploration begins anew");
+    super("the exploration restarts");
     this.strictness = strictness;
   }
 }
 
-/** Throws `Restart` when a turn sets an isolation level or reads transaction ids unexpectedly. */
-function restartIfStricter(strictness: Strictness, turns: readonly TakenTurn[]): void {
-  // Turns that are independent at the strictest level are independent at every level.
-  const level = turns.some(namesLevel) ? "serializable" : strictness.level;
-  const areIdsRead =
-    strictness.areIdsRead || turns.some(({ statement }) => transactionIds.test(statement.text));
-  if (level !== strictness.level || areIdsRead !== strictness.areIdsRead) {
-    throw new Restart({ level, areIdsRead });
-  }
-}
+type Exploration = ClassOptions & {
+  readonly run: Run;
+  readonly strictness: Strictness;
+  states: States | undefined;
+  runs: number;
+  /** The orders that were run, as texts. */
+  readonly done: Set<string>;
+  isBroken: boolean;
+};
 
-function namesLevel({ statement: { begin = "", text } }: TakenTurn): boolean {
-  return /isolation/i.test(`${begin} ${text}`);
-}
-
-/** Finds every order by running one of each class of orders that differ only by swaps of independent turns. */
+/**
+ * Finds every order by running one of each class of orders that differ only by swaps of independent turns.
+ * Before it reports that none is broken, it runs some of the orders that it skipped.
+ */
 export async function exploreClasses(
   run: Run,
-  { level, areIdsRead, runsMax, difference }: ClassOptions,
+  options: ClassOptions,
+  strictness: Strictness,
 ): Promise<Explored> {
-  const events: Event[] = [];
-  /** The next event, by the `keyOf` the events so far and the side that goes next. */
-  const taken = new Map<string, number>();
-  const ends = new Map<string, RaceEnd>();
-  let first: readonly boolean[] = [];
-  let runs = 0;
-  const eventAt = (id: number): Event => {
-    const event = events[id];
-    if (event === undefined) throw new Error(`no event ${id}`);
-    return event;
+  const exploration: Exploration = {
+    ...options,
+    run,
+    strictness,
+    states: undefined,
+    runs: 0,
+    done: new Set(),
+    isBroken: false,
   };
-  const strictness = { level, areIdsRead };
-  const areDependent = remembered((one, other) =>
-    isDependent(eventAt(one).parts, eventAt(other).parts, strictness),
-  );
-  const causesOf = (before: readonly number[], parts: readonly Part[]) =>
-    inOrder(before.filter((id) => isDependent(eventAt(id).parts, parts, strictness)));
-
-  const eventOf = (before: readonly number[], turn: TakenTurn): Event => {
-    const known = taken.get(keyOf(before, turn.who));
-    if (turn.seen === undefined) return eventAt(known ?? -1);
-    const { parts } = turn.seen;
-    const causes = causesOf(before, parts);
-    const met = events.find(
-      ({ who, causes: others }) => who === turn.who && areSame(others, causes),
-    );
-    const event = met ?? { id: events.length, who: turn.who, causes, turn, parts };
-    if (met === undefined) events.push(event);
-    taken.set(keyOf(before, turn.who), event.id);
-    return event;
-  };
-  const learn = async (path: readonly number[], known: readonly number[]): Promise<void> => {
-    if (runs >= runsMax) throw new Undecided(`the bound of ${runsMax} orders is reached`);
-    runs += 1;
-    const turns = known.map((id) => eventAt(id).turn);
-    const ran = await run((at, able) => path[at] ?? able[0] ?? -1, turns);
-    restartIfStricter(strictness, ran.turns);
-    first = ran.able;
-    const before: number[] = [];
-    for (const turn of ran.turns) {
-      const event = eventOf(before, turn);
-      const why = event.turn === turn ? undefined : difference(event.turn, turn);
-      if (why !== undefined) throw new Undecided(why);
-      before.push(event.id);
+  const learn = async (order: readonly number[], isObserved = false) => {
+    if (exploration.runs >= options.runsMax) {
+      throw new Undecided(`the bound of ${options.runsMax} orders is reached`);
     }
-    ends.set(keyOf(before), ran.end);
+    return runAndRecord(exploration, order, isObserved);
   };
-  const nodes = new Map<string, Promise<void>>();
-  const visit = async (before: readonly number[], path: readonly number[]): Promise<void> => {
-    const able = ableAfter(first, before.map(eventAt));
-    if (able.length === 0 && !ends.has(keyOf(before))) await learn(path, before);
-    for (const who of able) {
-      const key = keyOf(before, who);
-      const known = taken.get(key) ?? foresee(before, who, { events, areDependent });
-      if (known === undefined) await learn([...path, who], before);
-      else taken.set(key, known);
-      const next = taken.get(key);
-      if (next === undefined) throw new Error(`lost the turn of ${who} after ${path.join()}`);
-      const after = [...before, next];
-      const place = keyOf(after);
-      if (!nodes.has(place)) nodes.set(place, visit(after, [...path, who]));
-      await nodes.get(place);
-    }
-  };
-  const graph = () => graphOf({ taken, ends, eventAt, sides: first.length });
+  let undecided: string | undefined;
+  let preemptions: number | undefined;
   try {
-    await learn([], []);
+    await learn([]);
     // Repeat the first order to see which values vary.
-    await learn([], []);
-    await visit([], []);
-    return { graph: graph(), undecided: undefined, runs };
-  } catch (error) {
-    if (error instanceof Restart) {
-      return exploreClasses(run, { ...error.strictness, runsMax, difference });
+    const { root, foresee } = await learn([]);
+    const onBound = (bound: number) => {
+      preemptions = bound;
+    };
+    await search({ root, foresee, learn: async (order) => void (await learn(order)), onBound });
+    const wasRun = (order: readonly number[]) => exploration.done.has(order.join());
+    for (const order of exploration.isBroken ? [] : sampleOrders(root, sampleMax, wasRun)) {
+      await runAndRecord(exploration, order, true);
     }
+    preemptions = undefined;
+  } catch (error) {
+    if (error instanceof Restart) return exploreClasses(run, options, error.strictness);
     if (!(error instanceof Undecided)) throw error;
-    return { graph: graph(), undecided: error.message, runs };
+    undecided = error.message;
   }
+  const { states, runs } = exploration;
+  const graph = states === undefined ? { turns: [], end: undefined } : graphOf(states.root);
+  return { graph, undecided, runs, preemptions };
 }
 
-type Learned = {
-  readonly events: readonly Event[];
-  readonly areDependent: (one: number, other: number) => boolean;
-};
-
-/** Returns the side's next event without running it, if a known event has exactly these causes. */
-function foresee(
-  before: readonly number[],
-  side: number,
-  { events, areDependent }: Learned,
-): number | undefined {
-  const happened = new Set(before);
-  const isNext = ({ id, who, causes }: Event) =>
-    who === side &&
-    !happened.has(id) &&
-    causes.every((it) => happened.has(it)) &&
-    before.every((it) => areDependent(it, id) === causes.includes(it));
-  return events.find(isNext)?.id;
+/** Runs an order that begins with the given turns, and compares it with what is known. */
+async function runAndRecord(
+  exploration: Exploration,
+  order: readonly number[],
+  isObserved: boolean,
+): Promise<States> {
+  const { strictness, comparer } = exploration;
+  const planned = eventsAlong(exploration.states?.root, order);
+  const known = isObserved ? [] : planned.map(({ turn }) => turn);
+  exploration.runs += 1;
+  const ran = await exploration.run(following(order), known);
+  restartIfStricter(strictness, ran);
+  const dependence = (one: readonly Part[], other: readonly Part[]) =>
+    isDependent(one, other, strictness);
+  const states = exploration.states ?? makeStates(ran.able, dependence);
+  exploration.states = states;
+  if (ran.able.join() !== states.root.able.join()) {
+    const name = exploration.names[ran.able.findIndex((is, at) => is !== states.root.able[at])];
+    throw new Undecided(`${name} is not deterministic: it sends a statement only in some runs`);
+  }
+  let state = states.root;
+  for (const [at, turn] of ran.turns.entries()) {
+    const edge = states.foresee(state, turn.who) ?? states.add(state, turn, ran.turns);
+    state = edge.state;
+    if (edge.event.turn !== turn) await confirm(exploration, edge, ran.turns.slice(0, at + 1));
+  }
+  // The rule may have failed only because a part of a value varies that no other order has.
+  const isDoubtful = state.end === undefined && isBroken(ran.end) && comparer.hasParts();
+  const end = isDoubtful ? await repeat(exploration, ran.turns) : ran.end;
+  recordEnd(exploration, state, { ...ran, end });
+  // The second run shows whether the code is deterministic.
+  if (exploration.isBroken && exploration.runs > 1)
+    exploration.onBroken(() => graphOf(states.root));
+  return states;
 }
 
-/** Memoizes a relation between events, since the same pairs are compared many times. */
-function remembered(
-  ask: (one: number, other: number) => boolean,
-): (one: number, other: number) => boolean {
-  const answers = new Map<string, boolean>();
-  return (one, other) => {
-    const key = `${one} ${other}`;
-    const answer = answers.get(key) ?? ask(one, other);
-    answers.set(key, answer);
-    return answer;
+/** Returns a chooser that follows an order while it can, and otherwise avoids preemptions. */
+function following(order: readonly number[]): Parameters<Run>[0] {
+  const chosen: number[] = [];
+  return (at, able) => {
+    const wanted = [order[at], chosen[at - 1]].find(
+      (who) => who !== undefined && able.includes(who),
+    );
+    chosen[at] = wanted ?? able[0] ?? -1;
+    return chosen[at];
   };
 }
 
-function inOrder(ids: readonly number[]): readonly number[] {
-  return ids.toSorted((one, other) => one - other);
-}
-
-/** Returns a key for a set of events and, optionally, the side that goes next. */
-function keyOf(before: readonly number[], who?: number): string {
-  return `${inOrder(before).join()} ${who ?? ""}`;
-}
-
-function areSame(one: readonly number[], other: readonly number[]): boolean {
-  return one.length === other.length && one.every((id, at) => id === other[at]);
-}
-
-/** Returns the sides that can take a turn after these events. */
-function ableAfter(first: readonly boolean[], events: readonly Event[]): readonly number[] {
-  const able = [...first];
-  for (const { parts, turn } of events) {
-    for (const { side } of parts) able[side] = turn.able[side] ?? false;
+function eventsAlong(root: State | undefined, order: readonly number[]): readonly Event[] {
+  const events: Event[] = [];
+  let state = root;
+  for (const who of order) {
+    const edge = state?.next[who];
+    if (edge !== undefined) events.push(edge.event);
+    state = edge?.state;
   }
-  return [...able.keys()].filter((side) => able[side]);
+  return events;
 }
 
-type Known = {
-  readonly taken: ReadonlyMap<string, number>;
-  readonly ends: ReadonlyMap<string, RaceEnd>;
-  readonly eventAt: (id: number) => Event;
-  readonly sides: number;
-};
+/** Throws `Restart` when a turn reads transaction ids or its start time unexpectedly. */
+function restartIfStricter(strictness: Strictness, { turns, doesRuleReadIds }: Ran): void {
+  const areIdsRead =
+    strictness.areIdsRead || doesRuleReadIds || turns.some(({ seen }) => seen?.hazards.has("ids"));
+  const areStartsRead =
+    strictness.areStartsRead || turns.some(({ seen }) => seen?.hazards.has("start time"));
+  if (areIdsRead !== strictness.areIdsRead || areStartsRead !== strictness.areStartsRead) {
+    throw new Restart({ areIdsRead, areStartsRead });
+  }
+}
 
-/** Returns the graph of the known orders that reach an end. */
-function graphOf({ taken, ends, eventAt, sides }: Known): Graph {
-  const made = new Map<string, Graph>();
-  const from = (before: readonly number[]): Graph => {
-    const key = keyOf(before);
-    const known = made.get(key);
-    if (known !== undefined) return known;
-    const turns = Array.from({ length: sides }, (_, who) => taken.get(keyOf(before, who)))
-      .filter((id) => id !== undefined)
-      .map((id) => ({ turn: eventAt(id).turn, next: from([...before, id]) }))
-      .filter(({ next }) => next.turns.length > 0 || next.end !== undefined);
-    const graph = { turns, end: ends.get(key) };
-    made.set(key, graph);
-    return graph;
-  };
-  return from([]);
+/**
+ * Checks the last of some turns against the event that predicted it. A difference in the same order means that
+ * the code is not deterministic; in another order, that the reduction has missed a dependence.
+ */
+async function confirm(
+  exploration: Exploration,
+  { event, state }: { readonly event: Event; readonly state: State },
+  turns: readonly TakenTurn[],
+): Promise<void> {
+  const { comparer } = exploration;
+  const turn = turns.at(-1) ?? event.turn;
+  if (turns.every(({ who }, at) => event.origin[at]?.who === who)) {
+    learnFrom(exploration, event.turn, turn);
+    return;
+  }
+  // A value may differ because it is random, or because of the order. Repeating the other order tells which.
+  if (comparer.check(event.turn, turn) === "values") await repeat(exploration, event.origin);
+  if (comparer.check(event.turn, turn) === "nothing" && turn.able.join() === state.able.join())
+    return;
+  const name = exploration.names[turn.who];
+  throw new Surprise(
+    `${name} behaved differently in an equivalent interleaving, at: ${turn.statement.text}`,
+  );
+}
+
+/** Runs an order again to see which of its values vary, and returns its end. */
+async function repeat(exploration: Exploration, turns: readonly TakenTurn[]): Promise<RaceEnd> {
+  exploration.runs += 1;
+  const again = await exploration.run(following(turns.map(({ who }) => who)), []);
+  for (const [at, turn] of turns.entries()) learnFrom(exploration, turn, again.turns[at] ?? turn);
+  return again.end;
+}
+
+function learnFrom({ comparer, names }: Exploration, before: TakenTurn, now: TakenTurn): void {
+  const why = comparer.learn(before, now);
+  if (why !== undefined) throw new Undecided(why);
+  const side = before.able.findIndex((is, at) => is !== now.able[at]);
+  if (side < 0) return;
+  throw new Undecided(
+    `${names[side]} is not deterministic: it sends another statement only in some runs, after: ${now.statement.text}`,
+  );
+}
+
+function recordEnd(exploration: Exploration, state: State, ran: Ran): void {
+  const order = ran.turns.map(({ who }) => who).join();
+  const isRepeated = exploration.done.has(order);
+  exploration.done.add(order);
+  if (state.end !== undefined && !isRepeated && verdictOf(state.end) !== verdictOf(ran.end)) {
+    throw new Surprise("two equivalent interleavings ended differently");
+  }
+  if (state.end === undefined || !isBroken(state.end)) state.end = ran.end;
+  exploration.isBroken ||= isBroken(ran.end);
+}
+
+/** Leaves out the messages of rules and exceptions, which may contain random values. */
+function verdictOf(end: RaceEnd): string {
+  const ends = end.ends.map((each) => (/^(?:ok|waits|[0-9A-Z]{5})$/.test(each) ? each : "threw"));
+  return `${isBroken(end)} ${ends.join()}`;
 }

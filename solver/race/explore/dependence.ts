@@ -1,11 +1,11 @@
-import type { RaceLevel } from "@receipts/formats/solver/race.ts";
-import type { Part } from "../run/footprint.ts";
+import { meet, type Part } from "../run/footprint.ts";
 
 /** The facts about a race that decide which turns depend on each other. */
 export type Strictness = {
-  readonly level: RaceLevel["level"];
   /** Whether its code reads transaction ids or snapshots, which reveal the order of first writes. */
   readonly areIdsRead: boolean;
+  /** Whether its code reads `now()`, which reveals the order in which transactions began. */
+  readonly areStartsRead: boolean;
 };
 
 /** Returns whether swapping two adjacent turns may change the outcome; true when in doubt. */
@@ -14,25 +14,39 @@ export function isDependent(
   other: readonly Part[],
   strictness: Strictness,
 ): boolean {
+  const isAlone = (part: Part) => part.isAlone || (strictness.areIdsRead && part.movesId);
+  const isTimed = (part: Part) => part.readsClock || (strictness.areStartsRead && part.starts);
   return one.some((part) =>
-    other.some((against) => part.side === against.side || clash(part, against, strictness)),
+    other.some(
+      (against) =>
+        part.side === against.side ||
+        isAlone(part) ||
+        isAlone(against) ||
+        (isTimed(part) && isTimed(against)) ||
+        // The order of waits decides who is resumed first, and who completes a deadlock.
+        (part.queues && against.queues) ||
+        clash(part, against) ||
+        clash(against, part),
+    ),
   );
 }
 
-function clash(one: Part, other: Part, { level, areIdsRead }: Strictness): boolean {
-  if ([one, other].some((part) => part.isAlone || (areIdsRead && part.movesId))) return true;
-  const isEnd = one.what === "end" || other.what === "end";
-  if (level === "serializable") return isEnd || one.writes.size > 0 || other.writes.size > 0;
-  // Without deferred checks, two ends only release locks and publish their writes.
-  if (one.what === "end" && other.what === "end") return false;
-  if (meet(one.excludes, other.reads) || meet(other.excludes, one.reads)) return true;
-  if (!isEnd) return meet(one.writes, other.writes);
-  const [end, statement] = one.what === "end" ? [one, other] : [other, one];
-  if (end.writes.size === 0) return false;
-  if (level === "read committed") return meet(end.writes, statement.reads);
-  return statement.isFirst || meet(end.writes, statement.writes);
+/** Returns whether `one` can affect `other` through locks or rows. */
+function clash(one: Part, other: Part): boolean {
+  if (one.what === "nothing" || other.what === "nothing") return false;
+  // Serialization failures depend on all earlier reads and on the order of commits, whatever the tables.
+  const areSerializable = one.mayBeSerializable && other.mayBeSerializable;
+  if (areSerializable && (one.what === "end" || one.hasWritten)) return true;
+  return clashOnTables(one, other);
 }
 
-function meet(one: ReadonlySet<string>, other: ReadonlySet<string>): boolean {
-  return [...one].some((name) => other.has(name));
+function clashOnTables(one: Part, other: Part): boolean {
+  // Without deferred checks, two ends only release locks and publish their writes.
+  if (one.what === "end" && other.what === "end") return false;
+  if (meet(one.excludes, other.reads) || meet(one.excludes, other.appends)) return true;
+  if (other.what === "end") return false;
+  if (one.what === "statement")
+    return meet(one.writes, other.writes) || meet(one.writes, other.appends);
+  if (one.writes.size > 0 && other.keepsSnapshot) return true;
+  return meet(one.writes, other.takesSnapshot ? other.reads : other.writes);
 }

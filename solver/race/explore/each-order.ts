@@ -1,6 +1,7 @@
 import type { RaceEnd } from "@receipts/formats/solver/race.ts";
+import { Undecided } from "../problem.ts";
 import type { TakenTurn } from "../run/run-order.ts";
-import type { Difference, Explored, Graph, Run } from "./graph.ts";
+import type { Comparer, Explored, Graph, Run } from "./graph.ts";
 
 type Growing = {
   readonly turns: Map<number, { readonly turn: TakenTurn; readonly next: Growing }>;
@@ -11,16 +12,21 @@ type Growing = {
 export async function exploreEach(
   run: Run,
   runsMax: number,
-  difference: Difference,
+  difference: Comparer["learn"],
 ): Promise<Explored> {
   const root: Growing = { turns: new Map(), end: undefined };
   let plan: readonly number[] = [];
   for (let runs = 1; ; runs += 1) {
     const choices: (readonly number[])[] = [];
-    const { turns, end } = await run((at, able) => {
-      choices.push(able);
+    const ran = await run((at, able) => {
+      choices[at] = able;
       return plan[at] ?? able[0] ?? -1;
-    }, []);
+    }, []).catch((error: unknown) => {
+      if (error instanceof Undecided) return error.message;
+      throw error;
+    });
+    if (typeof ran === "string") return { graph: graphOf(root), undecided: ran, runs };
+    const { turns, end } = ran;
     const why = grow(root, turns, end, difference);
     if (why !== undefined) return { graph: graphOf(root), undecided: why, runs };
     const taken = turns.map(({ who }) => who);
@@ -37,7 +43,7 @@ function grow(
   root: Growing,
   turns: readonly TakenTurn[],
   end: RaceEnd,
-  difference: Difference,
+  difference: Comparer["learn"],
 ): string | undefined {
   let node = root;
   for (const turn of turns) {

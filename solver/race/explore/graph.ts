@@ -14,17 +14,31 @@ export type Explored = {
   readonly undecided: string | undefined;
   /** How many orders were run. */
   readonly runs: number;
+  /** In an incomplete graph: every order with at most this many preemptions is in it. */
+  readonly preemptions?: number | undefined;
 };
 
-/** Returns how a repeated turn differs from its earlier run, if it does. */
-export type Difference = (before: TakenTurn, now: TakenTurn) => string | undefined;
+/** Compares a turn with an earlier run of it. */
+export type Comparer = {
+  /** Records the values that differ as varying. Returns a reason when more than values differ. */
+  readonly learn: (before: TakenTurn, now: TakenTurn) => string | undefined;
+  /** Returns what differs, apart from the values that are known to vary. */
+  readonly check: (before: TakenTurn, now: TakenTurn) => "nothing" | "values" | "more";
+  /** Returns whether only a part of some value varies, so that other parts may vary in other orders. */
+  readonly hasParts: () => boolean;
+};
 
-/** Runs one order, and returns its turns and its end. */
-export type Run = (
-  choose: (turn: number, able: readonly number[]) => number,
-  known: readonly TakenTurn[],
-) => Promise<{
+/** An order that was run. */
+export type Ran = {
   readonly able: readonly boolean[];
   readonly turns: readonly TakenTurn[];
   readonly end: RaceEnd;
-}>;
+  /** Whether a rule has read transaction ids. */
+  readonly doesRuleReadIds: boolean;
+};
+
+/** Runs one order. `choose` may be asked again from turn 0. The `known` first turns are not observed again. */
+export type Run = (
+  choose: (turn: number, able: readonly number[]) => number,
+  known: readonly TakenTurn[],
+) => Promise<Ran>;

@@ -1,6 +1,6 @@
 import type pg from "pg";
 import { RaceProblem } from "../problem.ts";
-import { asText, isFromServer } from "../run/session.ts";
+import { asText, isFromServer, type Observer } from "../run/session.ts";
 import { Abandoned, type Call, type Connection } from "../run/side.ts";
 import { fillMarks, findName, type Value } from "./marks.ts";
 import type { FileTransaction } from "./race-file.ts";
@@ -16,7 +16,7 @@ export type TypeNames = ReadonlyMap<number, string>;
 const retryable = ["40001", "40P01"];
 
 /** Reads the names of the types that a constant can have. */
-export async function readTypeNames(client: pg.Client): Promise<TypeNames> {
+export async function readTypeNames(client: Observer): Promise<TypeNames> {
   // Without the modifier -1, `bpchar` would be named `character`, which means `character(1)`.
   const { rows } = await client.query<{ oid: number; name: string }>(
     "select oid, format_type(oid, -1) as name from pg_type where typtype <> 'p'",

@@ -1,13 +1,12 @@
-import type pg from "pg";
 import { RaceProblem } from "../problem.ts";
 import type { Judge } from "../race-level.ts";
-import { isFromServer } from "../run/session.ts";
+import { isFromServer, type Observer } from "../run/session.ts";
 import { fillMarks, findName, type Value } from "./marks.ts";
 import { columnOf, type Read } from "./program.ts";
 import type { RaceFile } from "./race-file.ts";
 
 /** Returns a judge for a file's rules. As in a CHECK, false breaks a rule and null does not. */
-export function rulesJudge(observer: pg.Client, { transactions, rules }: RaceFile): Judge {
+export function rulesJudge(observer: Observer, { transactions, rules }: RaceFile): Judge {
   const names = transactions.map(({ name }) => name);
   /** By transaction: what it read when it last succeeded, which gives the nulls of a failed one their types. */
   const lastRead = new Map<number, Read>();
@@ -33,7 +32,7 @@ export function rulesJudge(observer: pg.Client, { transactions, rules }: RaceFil
 }
 
 /** Returns whether any row of a rule's result contains false. */
-async function isFalse(observer: pg.Client, text: string, line: number): Promise<boolean> {
+async function isFalse(observer: Observer, text: string, line: number): Promise<boolean> {
   const { rows, fields } = await observer
     .query<unknown[]>({ text, rowMode: "array" })
     .catch((error: unknown) => {

@@ -1,5 +1,6 @@
+import { inDatabase } from "../run/database.ts";
 import { runOrder, type TakenTurn } from "../run/run-order.ts";
-import { connect, inDatabase } from "../run/session.ts";
+import { connect } from "../run/session.ts";
 import { type Call, isBegin } from "../run/side.ts";
 import { openWorld, type World } from "../run/world.ts";
 import type { IsolationSpec, SpecSession } from "./read-spec.testing.ts";
@@ -14,7 +15,7 @@ export function runSpec(
     // One by one: some of them allow no transaction around them.
     for (const each of setup) await client.query(each);
     await client.end();
-    const world = await openWorld(place, { setup: "", sides: sessions.length });
+    const world = await openWorld(place, { sides: sessions.length });
     try {
       const told: (readonly string[])[] = [];
       for (const each of permutations) told.push(await runPermutation(world, sessions, each));
@@ -36,7 +37,7 @@ async function runPermutation(
     sessions.flatMap(({ steps }) => steps).find(({ name }) => name === step)?.sql ?? "";
   /** What only opens a transaction is no turn. */
   const wanted = permutation.filter((step) => !isBegin(sqlOf(step)));
-  const isReady = sessions.map(({ setup }) => setup === "" || isBegin(setup));
+  let isReady: boolean[] = [];
   let isInvalid = false;
   let at = 0;
   const calls = sessions.map(
@@ -55,7 +56,14 @@ async function runPermutation(
     }),
   );
   const own: (string | undefined)[] = [];
-  const choose = (_: number, able: readonly number[]): number => {
+  const choose = (turn: number, able: readonly number[]): number => {
+    if (turn === 0) {
+      [at, own.length, isReady] = [
+        0,
+        0,
+        sessions.map(({ setup }) => setup === "" || isBegin(setup)),
+      ];
+    }
     const preparing = isReady.indexOf(false);
     if (preparing >= 0) {
       isReady[preparing] = true;

@@ -1,5 +1,8 @@
+import type { Race, RaceLevel } from "@receipts/formats/solver/race.ts";
+import { passesOf } from "@receipts/formats/solver/race-walk.ts";
 import { RaceProblem } from "../problem.ts";
 import { notesOf } from "../report/notes.ts";
+import { overlapLabel } from "../report/search-text.ts";
 import { failureText, holdsText, notesText } from "../report/text.ts";
 import { errorsAt, passes } from "../result/errors.ts";
 import { type Server, startServer } from "../server/start-server.ts";
@@ -19,30 +22,45 @@ let server: Promise<Server> | undefined;
 export async function expectNoRace(asked: RaceOfCalls): Promise<NoRace> {
   server ??= startServer();
   const { folder } = await server;
-  const { runs, race, notes, unexplored, silence, failure } = await raceCalls(folder, asked);
+  const { runs, race, notes, unexplored, silence, failure } = await raceCalls(folder, {
+    ...asked,
+    onViolation,
+  });
   if (silence !== undefined) throw new RaceProblem(silence);
   const [level] = race.levels;
   if (level?.orders && passes(race) && failure !== undefined) throw new RaceProblem(failure);
   const remarks = [...notesOf(race), ...unexplored];
   if (level?.orders && passes(race, asked.strict)) {
-    const errors = errorsAt(level);
-    if (errors.length > 0 || remarks.length > 0) {
-      const verdict = `${race.transactions.join(" and ")}: ${holdsText(race, level)}`;
-      // biome-ignore lint/suspicious/noConsole: test runners show the console beside the test that wrote to it.
-      console.warn(`yichus: ${verdict}${notesText(remarks)}`.trimEnd());
-    }
-    return {
-      orders: level.orders,
-      runs,
-      ...(errors.length === 0 ? {} : { errors }),
-      ...(remarks.length === 0 ? {} : { notes: remarks }),
-    };
+    return { orders: level.orders, runs, ...reportPass(race, level, remarks) };
   }
   const message = [failureText(race, width, asked.strict), ...notes].join("\n");
   const error = new Error(`${message}${notesText(notesOf(race))}`);
   // A stack trace would only distract from the message.
   error.stack = `Error: ${error.message}`;
   throw error;
+}
+
+/** Prints what qualifies a pass, if anything does, and returns it. */
+function reportPass(race: Race, level: RaceLevel, notes: readonly string[]): Partial<NoRace> {
+  const [, overlap] = passesOf(level);
+  const errors = errorsAt(errorsAt(level).length > 0 ? level : (overlap ?? level));
+  if (errors.length > 0 || notes.length > 0) {
+    const second = overlap === undefined ? "" : `; ${overlapLabel}: ${holdsText(race, overlap)}`;
+    const verdict = `${race.transactions.join(" and ")}: ${holdsText(race, level)}${second}`;
+    // biome-ignore lint/suspicious/noConsole: test runners show the console beside the test that wrote to it.
+    console.warn(`yichus: ${verdict}${notesText(notes)}`.trimEnd());
+  }
+  return {
+    ...(overlap?.orders ? { overlapping: overlap.orders } : {}),
+    ...(errors.length === 0 ? {} : { errors }),
+    ...(notes.length === 0 ? {} : { notes }),
+  };
+}
+
+/** Prints a violation before the race ends, since a test runner's timeout may come first. */
+function onViolation(race: Race): void {
+  // biome-ignore lint/suspicious/noConsole: test runners show the console beside the test that wrote to it.
+  console.warn(`yichus: ${failureText(race, width)}`);
 }
 
 /**

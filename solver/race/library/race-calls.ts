@@ -2,11 +2,11 @@ import type { Race } from "@receipts/formats/solver/race.ts";
 import type { Varying } from "../explore/varying.ts";
 import { runsMaxDefault } from "../limits.ts";
 import { RaceProblem } from "../problem.ts";
-import { type Judge, raceLevel } from "../race-level.ts";
+import { type ExploredLevel, type Judge, raceLevel } from "../race-level.ts";
 import { withChangedTables } from "../result/changed-tables.ts";
 import { passes } from "../result/errors.ts";
 import { writeRace } from "../result/write-race.ts";
-import { inDatabase } from "../run/session.ts";
+import { inDatabase } from "../run/database.ts";
 import type { Call } from "../run/side.ts";
 import { openWorld, type World } from "../run/world.ts";
 import {
@@ -46,20 +46,21 @@ export type RacedCalls = {
   readonly failure: string | undefined;
 };
 
-type Asked = RaceOfCalls & { readonly named: Named | undefined };
+type Given = RaceOfCalls & {
+  /** Called with the result so far, when an order fails and the race goes on. */
+  readonly onViolation?: (race: Race) => void;
+};
+
+type Asked = Given & { readonly named: Named | undefined };
 
 /** Runs some calls in every order of their statements, on the server with its socket in `folder`. */
-export async function raceCalls(
-  folder: string,
-  asked: RaceOfCalls,
-  named?: Named,
-): Promise<RacedCalls> {
+export async function raceCalls(folder: string, asked: Given, named?: Named): Promise<RacedCalls> {
   const sides = Object.keys(asked.calls).length;
   if (sides < 2) throw new RaceProblem("A race needs at least two calls.");
   const driver = applicationDriver();
   return inDatabase(folder, async (place) => {
     await loadSchema(place, asked.schema, driver);
-    const world = await openWorld(place, { setup: "", sides });
+    const world = await openWorld(place, { sides, logs: asked.logs });
     try {
       return await raceIn(world, { ...asked, named }, driver, true);
     } finally {
@@ -131,24 +132,29 @@ async function racePass(
       ? serialJudge(world, calls, serial)
       : judgeOf(world, calls, { ...serial, check, complaints });
   const watching = watchingCalls(names);
+  const write = (found: ExploredLevel) => {
+    const head = {
+      source: named?.source ?? { path: names.join(", "), sha256: "0".repeat(64) },
+      title: named?.title ?? "",
+      transactions: names,
+      rules: complaints.map((name) => ({ name, sql: null })),
+    };
+    const written = writeRace(world, head, [{ level: isolation, ...found }], varying);
+    return rule === undefined ? withDefaultRules(written) : written;
+  };
   const explored = await raceLevel(world, calls, {
     ...serial,
     judge: watching.watched(judge),
     isEach: false,
     runsMax,
+    stopsAtFirst: asked.first,
+    onViolation: (found) => asked.onViolation?.(write(found)),
     onStuck: (why) => {
       for (const each of why) notes.add(each);
     },
   });
   if (named !== undefined && complaints.length === 0) complaints.push(named.rule);
-  const head = {
-    source: named?.source ?? { path: names.join(", "), sha256: "0".repeat(64) },
-    title: named?.title ?? "",
-    transactions: names,
-    rules: complaints.map((name) => ({ name, sql: null })),
-  };
-  const written = writeRace(world, head, [{ level: isolation, ...explored }], varying);
-  const race = rule === undefined ? withDefaultRules(written) : written;
+  const race = write(explored);
   return {
     race: named === undefined ? race : withChangedTables(race),
     runs: explored.runs,

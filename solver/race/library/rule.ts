@@ -1,7 +1,6 @@
 import { stripVTControlCharacters } from "node:util";
-import type pg from "pg";
 import type { RanOrder } from "../run/run-order.ts";
-import { isFromServer } from "../run/session.ts";
+import { isFromServer, type Observer } from "../run/session.ts";
 import type { Connection } from "../run/side.ts";
 import type { Driver } from "./application-driver.ts";
 import { racePool } from "./pool.ts";
@@ -17,7 +16,7 @@ export type RuleOptions = {
 
 /** Returns a function that runs a test's rule after an order, and resolves to its failure message, if any. */
 export function ruleCheck(
-  observer: pg.Client,
+  observer: Observer,
   { names, rule, title, driver }: RuleOptions,
 ): (ran: RanOrder) => Promise<string | undefined> {
   let opened = 0;

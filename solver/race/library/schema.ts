@@ -2,7 +2,7 @@ import type pg from "pg";
 import { isStatement, readScript } from "../file/statements.ts";
 import { loadSetup } from "../load-setup.ts";
 import { RaceProblem } from "../problem.ts";
-import type { DatabaseAddress } from "../run/session.ts";
+import { clientConfig, type DatabaseAddress } from "../run/session.ts";
 import type { Driver } from "./application-driver.ts";
 import type { RaceOfCalls } from "./types.ts";
 
@@ -31,13 +31,13 @@ function schemaProblem(
 
 /** Runs the migrations on an ordinary pool, outside the race. */
 async function withPool(
-  { host, database }: DatabaseAddress,
+  place: DatabaseAddress,
   work: (pool: pg.Pool) => unknown,
   driver: Driver,
 ): Promise<void> {
-  const options = { host, database, user: "postgres", port: 5432, ssl: false };
+  const { options, ...address } = clientConfig(place);
   // A library that takes the pool for options must reach this server too, and not that of PGHOST.
-  const pool = Object.assign(new driver.Pool(options), options);
+  const pool = Object.assign(new driver.Pool({ ...address, options }), address);
   try {
     await work(pool);
   } finally {

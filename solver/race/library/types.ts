@@ -26,6 +26,10 @@ export type RaceOfCalls = {
   readonly max?: number;
   /** The most orders to run. Default: 2000. */
   readonly runs?: number;
+  /** Stops at the first order that fails, without counting the others. Default: false. */
+  readonly first?: boolean;
+  /** Tables, such as audit logs, in which the order, the serial ids and the times of inserted rows do not matter. */
+  readonly logs?: readonly string[];
 };
 
 export type NoRace = {
@@ -33,6 +37,8 @@ export type NoRace = {
   readonly orders: string;
   /** The number of orders that had to be run. */
   readonly runs: number;
+  /** The number of orders in the second pass, where autocommit writes overlap. Absent without such writes. */
+  readonly overlapping?: string;
   /** The database errors that ended a call, each with its SQLSTATE and number of orders. Absent if none did. */
   readonly errors?: readonly { readonly code: string; readonly orders: string }[];
   /** What the calls did that was not explored in full. Absent if there is nothing. */

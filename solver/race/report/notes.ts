@@ -18,5 +18,5 @@ export function notesOf({ transactions, rules, levels, statements }: Race): read
       "Without a rule, every query result must match a serial order too. If only the final state matters, write a rule.",
     );
   }
-  return notes;
+  return [...new Set([...levels.flatMap((level) => level.notes ?? []), ...notes])];
 }

@@ -1,22 +1,25 @@
 import type { Race, RaceLevel, RaceOutcome } from "@receipts/formats/solver/race.ts";
-import { committedTables, isBroken, walk } from "@receipts/formats/solver/race-walk.ts";
+import { committedTables, isBroken, passesOf, walk } from "@receipts/formats/solver/race-walk.ts";
 import { errorsAt, hasError } from "../result/errors.ts";
 import { errorRule, serialRule } from "../serial.ts";
 import { isSqlState } from "../sql-state.ts";
 import { foldTurns } from "./fold.ts";
 import { lanesText } from "./lanes.ts";
 import { notesOf } from "./notes.ts";
+import { isBrokenUncounted, overlapLabel, undecidedText } from "./search-text.ts";
 import { stateText } from "./state.ts";
 import { errorWords, refusalWords } from "./words.ts";
 
 /** Renders a result: the counts of each level, and the clearest order that breaks a rule. */
 export function raceText(race: Race, width: number, isStrict = false): string {
   const title = race.title === "" ? race.source.path : `${race.source.path}: ${race.title}`;
-  const levels = race.levels.map((level) => levelText(race, level, isStrict)).join("");
+  const levels = race.levels
+    .flatMap((level) => passesOf(level).map((pass) => levelText(race, pass, isStrict)))
+    .join("");
   const failing = (isFailure: (outcome: RaceOutcome) => boolean) =>
-    race.levels.flatMap((level) =>
-      level.outcomes.filter(isFailure).map((outcome) => ({ level, outcome })),
-    );
+    race.levels
+      .flatMap(passesOf)
+      .flatMap((level) => level.outcomes.filter(isFailure).map((outcome) => ({ level, outcome })));
   const [shown] = [...failing(isBroken), ...(isStrict ? failing(hasError) : [])];
   const order =
     shown === undefined ? "" : `\n${orderText(race, shown.level, shown.outcome, width)}`;
@@ -25,16 +28,20 @@ export function raceText(race: Race, width: number, isStrict = false): string {
 
 /** Renders the message of a failing test, which lists only the outcomes that fail it. */
 export function failureText(race: Race, width: number, isStrict = false): string {
-  const [level] = race.levels;
+  const fails = (one: RaceOutcome) => isBroken(one) || (isStrict && hasError(one));
+  const passes = race.levels.flatMap(passesOf);
+  const level = passes.find(({ outcomes }) => outcomes.some(fails)) ?? passes.at(-1);
   if (level === undefined) throw new Error("no level was raced");
-  const { orders, undecided, outcomes } = level;
-  const failing = outcomes.filter((one) => isBroken(one) || (isStrict && hasError(one)));
+  const { orders, outcomes } = level;
+  const failing = outcomes.filter(fails);
   const count = failing.reduce((sum, outcome) => sum + BigInt(outcome.orders ?? 0), 0n);
   const who = race.transactions.join(" and ");
+  const pass = race.levels.includes(level) ? "" : ` ${overlapLabel}`;
+  const verdict = isBrokenUncounted(level) ? `fails at ${level.level}` : "is not decided";
   const head =
     orders === null
-      ? `The race between ${who} is not decided: ${undecided}`
-      : `${count} of ${orders} interleavings of ${who} fail at ${level.level}`;
+      ? `The race between ${who} ${verdict}${pass}: ${undecidedText(level)}`
+      : `${count} of ${orders} interleavings of ${who} fail at ${level.level}${pass}`;
   const ends = failing.map((outcome) => `  ${outcomeText(race, outcome)}\n`);
   const [worst] = failing;
   const order = worst === undefined ? "" : `\n${orderText(race, level, worst, width)}`;
@@ -54,10 +61,15 @@ export function notesText(notes: readonly string[]): string {
 }
 
 function levelText(race: Race, found: RaceLevel, isStrict: boolean): string {
-  const { level, orders, broken, undecided, outcomes } = found;
-  const head = level.padEnd("repeatable read".length + 2);
+  const { level, orders, broken, outcomes } = found;
+  const head = race.levels.includes(found)
+    ? level.padEnd("repeatable read".length + 2)
+    : `  ${overlapLabel}: `;
   const ends = outcomes.map((outcome) => `    ${outcomeText(race, outcome)}\n`).join("");
-  if (orders === null) return `${head}NOT DECIDED: ${undecided}\n${ends}`;
+  if (orders === null) {
+    const verdict = isBrokenUncounted(found) ? "BROKEN, not counted" : "NOT DECIDED";
+    return `${head}${verdict}: ${undecidedText(found)}\n${ends}`;
+  }
   const verdict =
     broken === "0"
       ? `${isStrict && outcomes.some(hasError) ? "FAILED (--strict): " : ""}${holdsText(race, found)}`

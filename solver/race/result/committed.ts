@@ -1,7 +1,15 @@
 import type { RaceAnswer, RaceStatement, RaceValue } from "@receipts/formats/solver/race.ts";
 import { changesOf, without } from "../explore/changes.ts";
 import type { Graph } from "../explore/graph.ts";
-import { columnKey, parameterText, placeKey, type Varying } from "../explore/varying.ts";
+import {
+  columnKey,
+  masked,
+  maskedText,
+  parameterText,
+  placeKey,
+  placeOfColumn,
+  type Varying,
+} from "../explore/varying.ts";
 import type { SentStatement, TakenTurn } from "../run/run-order.ts";
 import type { Table } from "../run/schema.ts";
 import type { SessionAnswer } from "../run/session.ts";
@@ -15,13 +23,14 @@ const varies: RaceValue = { varies: true };
 
 /** Returns the tables with their rows sorted and varying values masked. */
 export function committedOf(tables: Tables, { tables: known, varying }: Reading): Committed {
-  return known.map(({ oid, numbers }, at) => {
-    const isVarying = numbers.map((number) => varying.columns.has(columnKey(oid, number)));
-    const rows = (tables[at] ?? []).map((row) =>
-      row.map((value, column) => (isVarying[column] && value !== null ? varies : value)),
-    );
-    return rows.sort(compareRows);
-  });
+  return known.map((table, at) => maskedRows(table, tables[at] ?? [], varying));
+}
+
+function maskedRows({ oid, numbers }: Table, rows: Tables[number], { columns }: Varying) {
+  const keys = numbers.map((number) => columnKey(oid, number));
+  return rows
+    .map((row) => row.map((value, column) => masked(value, columns, keys[column] ?? "")))
+    .sort(compareRows);
 }
 
 /**
@@ -58,10 +67,14 @@ export function treeOf(graph: Graph, initial: Committed, reading: Reading): Race
 
 function stateAfter(state: Committed, { seen }: TakenTurn, reading: Reading): Committed {
   if (seen?.committed === undefined) return state;
-  const before = committedOf(seen.committed.before, reading);
-  const after = committedOf(seen.committed.after, reading);
+  const { before, after } = seen.committed;
   return state.map((rows, at) => {
-    const { removed, added } = changesOf(before[at], after[at]);
+    const table = reading.tables[at];
+    if (table === undefined || before[at] === after[at]) return rows;
+    const { removed, added } = changesOf(
+      maskedRows(table, before[at] ?? [], reading.varying),
+      maskedRows(table, after[at] ?? [], reading.varying),
+    );
     return [...without(rows, removed), ...added].sort(compareRows);
   });
 }
@@ -91,7 +104,7 @@ function statementOf(
   );
   return {
     ...(begin === undefined ? {} : { begin }),
-    text,
+    text: maskedText(text, varying),
     ...(values.length === 0 ? {} : { parameters: values }),
   };
 }
@@ -104,16 +117,10 @@ export function answerOf(text: string, answer: SessionAnswer, { varying }: Readi
   }
   const { done, columns, rows } = answer;
   if (columns === undefined) return { done };
-  const isVarying = columns.map(
-    ({ table, number }, at) =>
-      varying.columns.has(columnKey(table, number)) ||
-      varying.places.has(placeKey(text, "column", at)),
-  );
+  const places = columns.map((_, at) => placeOfColumn(text, answer, at, varying));
   return {
     done,
     columns: columns.map(({ name }) => name),
-    rows: rows.map((row) =>
-      row.map((value, at) => (isVarying[at] && value !== null ? varies : value)),
-    ),
+    rows: rows.map((row) => places.map((place, at) => masked(row[at] ?? null, ...place))),
   };
 }

@@ -1,6 +1,6 @@
 import type { Race, RaceTurn } from "@receipts/formats/solver/race.ts";
 import { outcomesOf } from "./outcomes.ts";
-import type { Committed, LevelFound, RaceNode } from "./tree.ts";
+import type { Committed, LevelFound, PassFound, RaceNode } from "./tree.ts";
 
 /** The fields of a result that do not depend on the orders. */
 export type RaceHead = Pick<Race, "source" | "title" | "transactions" | "rules" | "tables">;
@@ -20,8 +20,8 @@ export function raceDocument(
   const committed = listOnce<Race["committed"][number]>();
   const nodes = listOnce<Race["nodes"][number]>();
   const placed = new Map<RaceNode, number>();
-  const placeState = (state: Committed) =>
-    committed.place(state.map((rows) => contents.place(rows.map((row) => [...row]))));
+  const placeRows = once((rows: Committed[number]) => contents.place(rows.map((row) => [...row])));
+  const placeState = once((state: Committed) => committed.place(state.map(placeRows)));
   const placeNode = (node: RaceNode): number => {
     const known = placed.get(node);
     if (known !== undefined) return known;
@@ -40,29 +40,35 @@ export function raceDocument(
     return place;
   };
   const start = placeState(initial);
-  const starts = found.map(({ root }) => placeNode(root));
+  const passOf = ({ root, undecided, preemptions }: PassFound) => {
+    const from = placeNode(root);
+    const ended = outcomesOf({ nodes: nodes.items, answers: answers.items }, from);
+    const isDecided = undecided === undefined;
+    return {
+      orders: isDecided ? String(ended.orders) : null,
+      broken: isDecided ? String(ended.broken) : null,
+      undecided: undecided ?? null,
+      ...(preemptions === undefined ? {} : { preemptions }),
+      outcomes: ended.outcomes.map(({ orders, ...outcome }) => ({
+        ...outcome,
+        orders: isDecided ? String(orders) : null,
+      })),
+      start: from,
+    };
+  };
+  const levels = found.map(({ level, overlap, notes = [], ...pass }) => ({
+    level,
+    ...passOf(pass),
+    ...(overlap === undefined ? {} : { overlap: passOf(overlap) }),
+    ...(notes.length === 0 ? {} : { notes: [...notes] }),
+  }));
   return {
     schema: "yichus.race/1",
     source,
     title,
     transactions,
     rules,
-    levels: found.map(({ level, undecided }, at) => {
-      const from = starts[at] ?? 0;
-      const ended = outcomesOf({ nodes: nodes.items, answers: answers.items }, from);
-      const isDecided = undecided === undefined;
-      return {
-        level,
-        orders: isDecided ? String(ended.orders) : null,
-        broken: isDecided ? String(ended.broken) : null,
-        undecided: undecided ?? null,
-        outcomes: ended.outcomes.map(({ orders, ...outcome }) => ({
-          ...outcome,
-          orders: isDecided ? String(orders) : null,
-        })),
-        start: from,
-      };
-    }),
+    levels,
     tables,
     contents: contents.items,
     committed: committed.items,
@@ -86,5 +92,15 @@ function listOnce<Item>(): { readonly items: Item[]; readonly place: (item: Item
       places.set(text, items.length);
       return items.push(item) - 1;
     },
+  };
+}
+
+/** Memoizes a function by the identity of its argument: most turns leave most tables as they are. */
+function once<Key>(find: (key: Key) => number): (key: Key) => number {
+  const known = new Map<Key, number>();
+  return (key) => {
+    const place = known.get(key) ?? find(key);
+    known.set(key, place);
+    return place;
   };
 }

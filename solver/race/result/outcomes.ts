@@ -1,5 +1,5 @@
 import type { Race, RaceEnd, RaceLevel } from "@receipts/formats/solver/race.ts";
-import { isBroken, ordersLeft } from "@receipts/formats/solver/race-walk.ts";
+import { isBroken, ordersLeft, passesOf } from "@receipts/formats/solver/race-walk.ts";
 
 /** Orders that end alike. */
 type Outcome = RaceEnd & { readonly orders: bigint; readonly clearest: number[] };
@@ -25,8 +25,10 @@ export function outcomesOf(race: Pick<Race, "nodes" | "answers">, start: number)
 }
 
 /** Returns whether every order of a level was decided and none is broken. */
-export function holdsAt({ undecided, outcomes }: RaceLevel): boolean {
-  return undecided === null && !outcomes.some(isBroken);
+export function holdsAt(level: RaceLevel): boolean {
+  return passesOf(level).every(
+    ({ undecided, outcomes }) => undecided === null && !outcomes.some(isBroken),
+  );
 }
 
 function compareOutcomes(one: Outcome, other: Outcome): number {

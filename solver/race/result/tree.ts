@@ -27,10 +27,17 @@ export type RaceNode = {
   readonly end: RaceEnd | undefined;
 };
 
-/** What was found at one isolation level. */
-export type LevelFound = {
-  readonly level: RaceLevel["level"];
+/** What one exploration found. */
+export type PassFound = {
   readonly root: RaceNode;
   /** Why the tree is incomplete; `undefined` when it is complete. */
   readonly undecided: string | undefined;
+  readonly preemptions?: number | undefined;
+};
+
+/** What was found at one isolation level. */
+export type LevelFound = PassFound & {
+  readonly level: RaceLevel["level"];
+  readonly overlap?: PassFound | undefined;
+  readonly notes?: readonly string[] | undefined;
 };

@@ -1,4 +1,4 @@
-import type pg from "pg";
+import { asText, failureOf, type Observer, type Session } from "./session.ts";
 
 /** A lock that a process holds or waits for, as `pg_locks` has it. */
 export type Lock = {
@@ -9,42 +9,79 @@ export type Lock = {
   readonly relation: number | null;
   /** The lock's name in the server's "still waiting for" message. */
   readonly name: string;
+  /** In a probe: counters of the session's scans of the relation, and of all its accesses. Otherwise 0. */
+  readonly scans: number;
+  readonly activity: number;
 };
 
-type LockRow = {
-  readonly pid: number;
-  readonly locktype: string;
-  readonly mode: string;
-  readonly granted: boolean;
-  readonly relation: number | null;
-  readonly database: number | null;
-  readonly page: number | null;
-  readonly tuple: number | null;
-  readonly virtualxid: string | null;
-  readonly transactionid: string | null;
-  readonly classid: number | null;
-  readonly objid: number | null;
-  readonly objsubid: number | null;
-};
+/** What a session reports from inside its open transaction. */
+export type Probe = { readonly level: string; readonly locks: readonly Lock[] };
+
+type LockRow = Readonly<
+  Record<
+    | "pid"
+    | "locktype"
+    | "mode"
+    | "granted"
+    | "relation"
+    | "database"
+    | "page"
+    | "tuple"
+    | "virtualxid"
+    | "transactionid"
+    | "classid"
+    | "objid"
+    | "objsubid",
+    string | null
+  > &
+    Partial<Record<"scans" | "others" | "level", string | null>>
+>;
+
+const columns = `pid, locktype, mode, granted, relation, database, page, tuple, virtualxid,
+  transactionid, classid, objid, objsubid`;
 
 export async function readLocks(
-  observer: pg.Client,
+  observer: Observer,
   processes: readonly number[],
 ): Promise<readonly Lock[]> {
   const { rows } = await observer.query<LockRow>({
     name: "locks",
-    text: `select pid, locktype, mode, granted, relation, database, page, tuple, virtualxid,
-      transactionid, classid, objid, objsubid from pg_locks where pid = any($1)`,
+    text: `select ${columns} from pg_locks where pid = any($1)`,
     values: [processes],
+    types: asText,
   });
-  return rows.map((row) => ({
-    process: row.pid,
-    kind: row.locktype,
-    mode: row.mode,
-    isGranted: row.granted,
-    relation: row.relation,
+  return rows.map(lockOf);
+}
+
+/** The server does not flush or reset these counters inside a transaction. */
+const probeText = `select ${columns}, current_setting('transaction_isolation') as level,
+  pg_stat_get_xact_numscans(relation) as scans,
+  pg_stat_get_xact_blocks_fetched(relation) + pg_stat_get_xact_tuples_inserted(relation) as others
+  from pg_lock_status() where pid = pg_backend_pid()`;
+
+/**
+ * Asks a session for its locks and their counters. Call it only after the transaction's first query, since it
+ * would otherwise take the transaction's snapshot.
+ */
+export async function probeSession(session: Session): Promise<Probe> {
+  const [answer, delivery] = await session.send({ text: probeText, types: asText });
+  if (!delivery.ok) throw failureOf(answer);
+  const { rows } = delivery.result as { readonly rows: readonly LockRow[] };
+  return { level: rows[0]?.level ?? "", locks: rows.map(lockOf) };
+}
+
+function lockOf(row: LockRow): Lock {
+  const scans = Number(row.scans ?? 0);
+  return {
+    process: Number(row.pid),
+    kind: row.locktype ?? "",
+    mode: row.mode ?? "",
+    isGranted: row.granted === "t",
+    relation: row.relation === null ? null : Number(row.relation),
     name: `${row.mode} on ${wordsFor(row)}`,
-  }));
+    scans,
+    activity: scans + Number(row.others ?? 0),
+  };
 }
 
 function wordsFor(row: LockRow): string {

@@ -1,8 +1,9 @@
 import type { RaceLevel } from "@receipts/formats/solver/race.ts";
 import { RaceProblem } from "../problem.ts";
 import { makeBell } from "./bell.ts";
+import { NeedsTemplate } from "./execute.ts";
 import { resume } from "./holding.ts";
-import type { SessionAnswer } from "./session.ts";
+import type { Session, SessionAnswer } from "./session.ts";
 import { Abandoned, type Call, type Ended, nextRequest, type Side } from "./side.ts";
 import { makeSlots } from "./slots.ts";
 import { startSide } from "./start-side.ts";
@@ -46,28 +47,66 @@ export type RanOrder = {
 
 export type OrderOptions = {
   readonly level: RaceLevel["level"];
-  /** Chooses the side that takes the next turn. */
+  /** Chooses the side that takes the next turn. It is asked again from turn 0 if the order starts over. */
   readonly choose: (turn: number, able: readonly number[]) => number;
   /** The first turns, where an earlier run has observed them already. */
   readonly known: readonly TakenTurn[];
   /** How many connections all sides may have at a time. */
   readonly connectionsMax: number;
+  /** Whether to find out what each turn touches. Otherwise every turn depends on every other. */
+  readonly hasFootprints?: boolean;
+  /** Whether an autocommit write and its commit are separate turns. */
+  readonly splits?: boolean;
+  /** Called before the order starts. */
+  readonly before?: (() => unknown) | undefined;
 };
 
 /** Resets the database, and runs the statements of all sides in one order. */
 export async function runOrder(
   world: World,
   calls: readonly Call[],
-  { level, choose, known, connectionsMax }: OrderOptions,
+  options: OrderOptions,
 ): Promise<RanOrder> {
+  try {
+    return await attemptOrder(world, calls, options);
+  } catch (error) {
+    if (!(error instanceof NeedsTemplate)) throw error;
+    await world.saveTemplate();
+    return attemptOrder(world, calls, options);
+  }
+}
+
+async function attemptOrder(
+  world: World,
+  calls: readonly Call[],
+  {
+    level,
+    choose,
+    known,
+    connectionsMax,
+    hasFootprints = false,
+    splits = false,
+    before,
+  }: OrderOptions,
+): Promise<RanOrder> {
+  await before?.();
   await world.reset(level);
   const bell = makeBell();
   const slots = makeSlots(connectionsMax);
   const started = calls.map((call, place) => startSide(world, bell, { place, call, slots }));
   const sides = started.map(({ side }) => side);
-  const turn = { answers: [], acted: new Map() };
-  const order: Order = { world, bell, sides, turn, waits: 0 };
-  const watch = watchOrder(order);
+  const order: Order = {
+    world,
+    bell,
+    sides,
+    turn: { answers: [], acted: new Map() },
+    waits: 0,
+    sending: { wraps: false, probes: false, splits, isOver: false },
+    trails: new Map(),
+    running: new Map(),
+    failure: undefined,
+  };
+  const watch = watchOrder(order, hasFootprints);
   const turns: TakenTurn[] = [];
   try {
     await untilQuiet(order);
@@ -81,10 +120,10 @@ export async function runOrder(
       const request = side === undefined ? undefined : nextRequest(side);
       if (side === undefined || request === undefined)
         throw new Error(`${who} can't go after ${turns.length} turns`);
-      const before = known[turns.length];
-      const seen = await (before === undefined
+      const earlier = known[turns.length];
+      const seen = await (earlier === undefined
         ? watch.takeSeen(side, request)
-        : watch.takeUnseen(side, request, !before.answers.some(([whose]) => whose !== who)));
+        : watch.takeUnseen(side, request, earlier));
       const { text, values = [] } = request.query;
       turns.push({
         who,
@@ -122,15 +161,24 @@ function ableOf(sides: readonly Side[]): readonly boolean[] {
 }
 
 /** Cancels waiting statements and rolls back open transactions, so that the next order can begin. */
-async function giveUp({ world, sides }: Order): Promise<void> {
+async function giveUp(order: Order): Promise<void> {
+  const { world, sides, running } = order;
+  order.sending = { ...order.sending, isOver: true };
   for (const request of sides.flatMap(({ requests }) => [...requests])) {
-    if (request.state === "parked") {
+    if (!running.has(request)) {
       request.settle({ ok: false, error: new Abandoned("this interleaving has ended") });
       continue;
     }
     resume(request.session.process);
     await world.observer.query("select pg_cancel_backend($1)", [request.session.process]);
   }
-  const open = world.sessions.flat().filter((session) => session.state() !== "none");
-  await Promise.all(open.map((session) => session.send({ text: "rollback" })));
+  const rollBack = (session: Session) =>
+    session.state() === "none" ? undefined : session.send({ text: "rollback" });
+  const busy = new Map([...running].map(([{ session }, { done }]) => [session, done]));
+  await Promise.all(
+    world.sessions.flat().map(async (session) => {
+      await busy.get(session);
+      await rollBack(session);
+    }),
+  );
 }

@@ -1,8 +1,9 @@
 import type pg from "pg";
-import { RaceProblem } from "../problem.ts";
-import { readsTransactionIds } from "./transaction-ids.ts";
+import { readLogTables } from "./log-tables.ts";
+import { readSchemaCode, type SchemaCode } from "./schema-code.ts";
+import type { Observer } from "./session.ts";
 
-/** A table of the setup. */
+/** A table or a materialized view of the setup. */
 export type Table = {
   /** With its schema where that is not `public`. */
   readonly name: string;
@@ -12,87 +13,53 @@ export type Table = {
   readonly numbers: readonly number[];
   /** The query that reads all its rows. */
   readonly read: string;
+  /** The columns that are not generated, as an SQL list. */
+  readonly stored: string;
 };
 
-/** The objects that the setup created, and the SQL that restores them. */
+type Relation = {
+  /** Quoted for use in SQL. */
+  readonly name: string;
+  /** As in `pg_class.relkind`. */
+  readonly kind: string;
+  /** For an index or a TOAST table, the oid of its table; otherwise its own oid. */
+  readonly owner: number;
+};
+
+/** The objects that the setup created. */
 export type Schema = {
   readonly tables: readonly Table[];
-  /** Brings all tables and sequences back to what they were after the setup. */
-  readonly reset: string;
-  /** Tables, views and sequences by oid. */
-  readonly relations: ReadonlyMap<number, { readonly name: string; readonly kind: string }>;
+  /** All relations by oid. */
+  readonly relations: ReadonlyMap<number, Relation>;
   /** The `columnKey` of each column that a sequence fills. */
   readonly numbered: ReadonlySet<string>;
-  /** Whether a commit may run deferred checks or triggers. */
-  readonly isDeferring: boolean;
-  /** Whether a default, function, view or rule reads transaction ids or snapshots. */
-  readonly areIdsRead: boolean;
+  /** The tables for which a commit may run deferred checks or triggers. */
+  readonly deferring: ReadonlySet<number>;
+  /** The declared log tables and their sequences. */
+  readonly logs: ReadonlySet<number>;
+  readonly code: SchemaCode;
 };
 
-const kept = "yichus_kept";
+/** The schema that holds a copy of each table. */
+export const kept = "yichus_kept";
 
 /** A condition on `pg_class` that excludes PostgreSQL's relations and our copies. */
 const ofTheRace = `relnamespace in (select oid from pg_namespace
   where nspname not like 'pg\\_%' and nspname not in ('information_schema', '${kept}'))`;
 
-/**
- * Runs the setup in an empty database, and copies every table so that each order can start from it. Truncating
- * leaves no dead rows, so unsorted queries return their rows in the same order every time.
- */
-export async function makeSchema(observer: pg.Client, setup: string): Promise<Schema> {
-  await observer.query(setup);
-  await observer.query(`reset all; reset role; create schema ${kept}`);
-  const tables = await tablesOf(observer);
-  const { rows: sequences } = await observer.query<{ name: string }>(
-    `select oid::regclass::text as name from pg_class where relkind = 'S' and ${ofTheRace} order by oid`,
+/** Describes the objects that the setup created. `logs` names the tables whose row order does not matter. */
+export async function readSchema(observer: pg.Client, logs: readonly string[]): Promise<Schema> {
+  const { rows: deferring } = await observer.query<{ oid: number }>(
+    "select tgrelid as oid from pg_trigger where tgdeferrable",
   );
-  const steps: string[] = [];
-  if (tables.length > 0) steps.push(`truncate ${tables.map(({ sql }) => sql).join(", ")}`);
-  for (const [at, { sql, stored }] of tables.entries()) {
-    const copy = `${kept}.t${at}`;
-    await observer.query(`create table ${copy} as select * from only ${sql};
-      alter table ${sql} set (autovacuum_enabled = false)`);
-    if (stored === "") continue;
-    steps.push(
-      `insert into ${sql} (${stored}) overriding system value select ${stored} from ${copy}`,
-    );
-  }
-  for (const { name } of sequences) {
-    const { rows } = await observer.query<{ value: string; called: boolean }>(
-      `select last_value as value, is_called as called from ${name}`,
-    );
-    steps.push(
-      `select setval('${name.replaceAll("'", "''")}', ${rows[0]?.value}, ${rows[0]?.called})`,
-    );
-  }
-  const always = await alwaysTriggers(observer);
   return {
-    tables,
-    // Triggers and foreign keys have already run for these rows, in the setup.
-    reset: [
-      "set session_replication_role = replica",
-      ...always.map(({ table, trigger }) => `alter table ${table} disable trigger ${trigger}`),
-      ...steps,
-      ...always.map(
-        ({ table, trigger }) => `alter table ${table} enable always trigger ${trigger}`,
-      ),
-      "reset session_replication_role",
-    ].join(";"),
+    tables: await tablesOf(observer),
     relations: await relationsOf(observer),
     numbered: await numberedColumns(observer),
-    isDeferring: await isDeferring(observer),
-    areIdsRead: await readsTransactionIds(observer),
+    deferring: new Set(deferring.map(({ oid }) => oid)),
+    logs: await readLogTables(observer, logs),
+    code: await readSchemaCode(observer),
   };
-}
-
-/** Returns the triggers that fire on replicas too, such as those that forbid truncating. */
-async function alwaysTriggers(observer: pg.Client) {
-  const { rows } = await observer.query<{ table: string; trigger: string }>(`
-    select tgrelid::regclass::text as table, quote_ident(tgname) as trigger
-    from pg_trigger join pg_class on pg_class.oid = tgrelid
-    where tgenabled = 'A' and not tgisinternal and relkind = 'r' and ${ofTheRace}
-    order by pg_trigger.oid`);
-  return rows;
 }
 
 async function numberedColumns(observer: pg.Client): Promise<ReadonlySet<string>> {
@@ -103,18 +70,9 @@ async function numberedColumns(observer: pg.Client): Promise<ReadonlySet<string>
   return new Set(rows.map(({ key }) => key));
 }
 
-async function isDeferring(observer: pg.Client): Promise<boolean> {
-  const { rows } = await observer.query("select from pg_trigger where tgdeferrable limit 1");
-  return rows.length > 0;
-}
-
-/** `stored` are the columns that are not generated. */
-type FoundTable = Table & { readonly sql: string; readonly stored: string };
-
-async function tablesOf(observer: pg.Client): Promise<readonly FoundTable[]> {
-  const { rows } = await observer.query<FoundTable>(`
+async function tablesOf(observer: pg.Client): Promise<readonly Table[]> {
+  const { rows } = await observer.query<Table>(`
     select c.oid,
-      c.oid::regclass::text as sql,
       'table only ' || c.oid::regclass as read,
       case when n.nspname = 'public' then '' else n.nspname || '.' end || relname as name,
       array(select attname::text from pg_attribute where attrelid = c.oid and attnum > 0
@@ -124,33 +82,21 @@ async function tablesOf(observer: pg.Client): Promise<readonly FoundTable[]> {
       array_to_string(array(select quote_ident(attname) from pg_attribute where attrelid = c.oid
         and attnum > 0 and not attisdropped and attgenerated = '' order by attnum), ', ') as stored
     from pg_class c join pg_namespace n on n.oid = relnamespace
-    where relkind = 'r' and ${ofTheRace}
+    where relkind in ('r', 'm') and relispopulated and ${ofTheRace}
     order by n.nspname <> 'public', n.nspname collate "C", relname collate "C"`);
   return rows;
 }
 
-async function relationsOf(observer: pg.Client): Promise<Schema["relations"]> {
-  const { rows } = await observer.query<{ oid: number; name: string; kind: string }>(
-    `select oid, oid::regclass::text as name, relkind as kind from pg_class
-    where relkind in ('r', 'p', 'S', 'm', 'v', 'f') and ${ofTheRace}`,
-  );
-  return new Map(rows.map(({ oid, name, kind }) => [oid, { name, kind }]));
-}
-
-/** Throws when an order has created or dropped a table, view or sequence. */
-export async function refuseChangedSchema(
-  observer: pg.Client,
-  { relations }: Schema,
-): Promise<void> {
-  const now = await relationsOf(observer);
-  const made = [...now].find(([oid]) => !relations.has(oid));
-  const gone = [...relations].find(([oid]) => !now.has(oid));
-  if (made !== undefined) {
-    throw new RaceProblem(`A transaction creates ${made[1].name}; create it in the setup instead.`);
-  }
-  if (gone !== undefined) {
-    throw new RaceProblem(
-      `A transaction drops ${gone[1].name}, which cannot be restored between interleavings.`,
-    );
-  }
+/** Reads the relations that exist now. */
+export async function relationsOf(observer: Observer): Promise<Schema["relations"]> {
+  const { rows } = await observer.query<Relation & { oid: number }>(`
+    with own as (select oid, relkind, reltoastrelid from pg_class
+        where relkind in ('r', 'p', 'S', 'm', 'v', 'f') and ${ofTheRace}),
+      stored as (select oid, relkind as kind, oid as owner from own
+        union all select reltoastrelid, 't', oid from own where reltoastrelid <> 0)
+    select oid, oid::regclass::text as name, kind, owner from stored
+    union all select indexrelid, indexrelid::regclass::text, 'i', owner
+      from pg_index join stored on stored.oid = indrelid
+    order by 1`);
+  return new Map(rows.map(({ oid, ...relation }) => [oid, relation]));
 }

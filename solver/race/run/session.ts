@@ -1,5 +1,7 @@
 import type { EventEmitter } from "node:events";
 import pg from "pg";
+import { Undecided } from "../problem.ts";
+import { isLogged, onLogged } from "../server/server-log.ts";
 
 /** A column of an answer, with its source table and column number, or 0 if it has none. */
 type AnswerColumn = {
@@ -46,8 +48,13 @@ export type Session = {
   onWait: (lock: string) => void;
   /** Called with each notice above the level LOG, which an application does not receive by default. */
   onNotice: (notice: unknown) => void;
+  /** Makes the driver prepare its named statements again, after DEALLOCATE ALL. */
+  readonly forgetPrepared: () => void;
   readonly close: () => Promise<void>;
 };
+
+/** The connection that resets and inspects the database, and takes no turns. */
+export type Observer = Pick<pg.Client, "query">;
 
 /** Where a server is, and the database in it. */
 export type DatabaseAddress = { readonly host: string; readonly database: string };
@@ -61,50 +68,38 @@ const sessionSettings = [
   "timezone=UTC",
   "jit=off",
   "max_parallel_workers_per_gather=0",
+  "track_counts=on",
+  "stats_fetch_consistency=none",
 ];
 
 /** Type parsers that leave every value in the server's text format. */
 export const asText = { getTypeParser: () => (text: string) => text };
 
-/** Connects as the superuser, as the settings require. */
-export async function connect({ host, database }: DatabaseAddress): Promise<pg.Client> {
-  const client = new pg.Client({
+/** Returns the driver's settings for a database. It names each one that a PG* variable could otherwise set. */
+export function clientConfig({ host, database }: DatabaseAddress): pg.ClientConfig {
+  const config = {
     host,
     database,
+    port: 5432,
     user: "postgres",
+    ssl: false,
+    sslnegotiation: "postgres" as const,
+    replication: "false",
+    client_encoding: "utf8",
     application_name: "yichus race",
-    options: sessionSettings.map((setting) => `-c ${setting}`).join(" "),
-  });
+    options: "-c timezone=UTC",
+  };
+  return config;
+}
+
+/** Connects as the superuser, as the settings require. */
+export async function connect(place: DatabaseAddress): Promise<pg.Client> {
+  const options = sessionSettings.map((setting) => `-c ${setting}`).join(" ");
+  const client = new pg.Client({ ...clientConfig(place), options });
   // A broken connection also fails its current statement, which reports the error.
   client.on("error", () => undefined);
   await client.connect();
   return client;
-}
-
-/** Databases that this process has made, to name the next one. */
-let made = 0;
-
-/** Runs `work` in a new, empty database, and drops that database afterwards. */
-export async function inDatabase<Result>(
-  host: string,
-  work: (place: DatabaseAddress) => Promise<Result>,
-): Promise<Result> {
-  made += 1;
-  const database = `yichus_race_${made}`;
-  const admin = await connect({ host, database: "postgres" });
-  try {
-    // From version 15 on, the default strategy logs every block and takes twice the time.
-    const { rows } = await admin.query<{ server_version_num: string }>("show server_version_num");
-    const strategy = Number(rows[0]?.server_version_num) >= 150_000 ? "strategy file_copy" : "";
-    await admin.query(`create database ${database} template template0 ${strategy}`);
-    try {
-      return await work({ host, database });
-    } finally {
-      await admin.query(`drop database ${database} with (force)`);
-    }
-  } finally {
-    await admin.end();
-  }
 }
 
 /** Opens a session for the code of a race. */
@@ -113,6 +108,7 @@ export async function openSession(place: DatabaseAddress): Promise<Session> {
   const wire = wireOf(client);
   const { rows } = await client.query<{ pid: number }>("select pg_backend_pid() as pid");
   let state: SessionState = "none";
+  let onReady: () => void = () => undefined;
   let seen = {
     done: "",
     columns: undefined as Answered["columns"],
@@ -134,11 +130,16 @@ export async function openSession(place: DatabaseAddress): Promise<Session> {
   });
   wire.on("readyForQuery", ({ status }: { readonly status: string }) => {
     state = states[status] ?? "failed";
+    onReady();
   });
+  // After a FATAL error, the server closes the connection instead.
+  wire.on("end", () => onReady());
   const sendNow = async (query: pg.QueryConfig): Promise<readonly [SessionAnswer, Delivery]> => {
     seen = { done: "", columns: undefined, rows: [] };
     // The server sends an error before it releases the locks, and ReadyForQuery after.
-    const ready = new Promise((resolve) => wire.once("readyForQuery", resolve));
+    const ready = new Promise<void>((resolve) => {
+      onReady = resolve;
+    });
     const delivery = await client.query(query).then(
       (result): Delivery => ({ ok: true, result }),
       (error: unknown): Delivery => ({ ok: false, error }),
@@ -157,16 +158,41 @@ export async function openSession(place: DatabaseAddress): Promise<Session> {
     state: () => state,
     onWait: () => undefined,
     onNotice: () => undefined,
-    close: () => client.end(),
+    forgetPrepared: () => void Reflect.set(wire, "parsedStatements", {}),
+    close: () => {
+      stopReading();
+      return client.end();
+    },
   };
+  // A wait is reported twice: as a notice, unless client_min_messages hides it, and in the server's log.
+  const reportedOnce = new Set<string>();
+  const report = (message: string) => {
+    const lock = /^process \d+ still waiting for (.*) after /.exec(message)?.[1];
+    if (lock === undefined || reportedOnce.delete(message)) return;
+    if (isLogged(place.host)) reportedOnce.add(message);
+    session.onWait(lock);
+  };
+  const stopReading = onLogged(session.process, report);
   client.on("notice", ({ routine, message = "" }) => {
-    const lock = routine === "ProcSleep" && / still waiting for (.*) after /.exec(message)?.[1];
-    if (lock) session.onWait(lock);
+    if (routine === "ProcSleep") report(message);
   });
   client.on("notice", (notice) => {
     if (notice.severity !== "LOG") session.onNotice(notice);
   });
   return session;
+}
+
+/** Sends one of the scheduler's own commands, and throws if it fails. */
+export async function command(session: Session, text: string): Promise<Answered> {
+  const [answer] = await session.send({ text });
+  if ("refused" in answer) throw failureOf(answer);
+  return answer;
+}
+
+/** Returns the error for a failed command of the scheduler, as when a timeout has ended the session. */
+export function failureOf(answer: SessionAnswer): Undecided {
+  const why = "refused" in answer ? answer.message : answer.done;
+  return new Undecided(`a session failed between two statements: ${why}`);
 }
 
 type RowDescription = {

@@ -34,6 +34,10 @@ export type Request = {
   readonly query: pg.QueryConfig;
   /** The BEGIN that was sent just before, if any. */
   readonly begin: string | undefined;
+  /** The commands that opened the transaction, if this is its first statement. They are repeated in its turn. */
+  readonly opening: string | undefined;
+  /** Whether this is the commit of an autocommit statement, which the scheduler sends as a separate turn. */
+  readonly isImplicit: boolean;
   readonly settle: (delivery: Delivery) => void;
   /** A request is parked until its turn, then sent, and may then wait for a lock. */
   state: "parked" | "sent" | "waits";

@@ -2,7 +2,7 @@ import type pg from "pg";
 import { stepText } from "../step-text.ts";
 import type { Bell } from "./bell.ts";
 import type { Session } from "./session.ts";
-import { Abandoned, type Call, type Connection, isBegin, type Side } from "./side.ts";
+import { Abandoned, type Call, type Connection, isBegin, type Request, type Side } from "./side.ts";
 import { giveSlot, type Slots, takeSlot } from "./slots.ts";
 import type { World } from "./world.ts";
 
@@ -12,6 +12,8 @@ export type StartedSide = {
   readonly abandon: () => void;
 };
 
+type Begun = Pick<Request, "begin" | "opening">;
+
 /** Starts a side's call. Its statements are parked until the scheduler sends them. */
 export function startSide(
   world: Pick<World, "sessions" | "openSession">,
@@ -20,19 +22,21 @@ export function startSide(
 ): StartedSide {
   const side: Side = { place, name: call.name, requests: [], isAtWork: true, ended: undefined };
   const inUse = new Set<number>();
-  const begun = new Map<Session, string>();
+  const begun = new Map<Session, Begun>();
   let isOver = false;
   const refuse = () => {
     if (isOver) throw new Abandoned("this interleaving has ended");
   };
   const park = (session: Session, query: pg.QueryConfig) =>
     new Promise((resolve, reject) => {
-      const begin = begun.get(session);
+      const opened = begun.get(session);
       begun.delete(session);
       side.requests.push({
         session,
         query,
-        begin,
+        begin: opened?.begin,
+        opening: opened?.opening,
+        isImplicit: false,
         settle: (delivery) => (delivery.ok ? resolve(delivery.result) : reject(delivery.error)),
         state: "parked",
         lock: "",
@@ -45,10 +49,7 @@ export function startSide(
     refuse();
     const isFree = side.requests.every((request) => request.session !== session);
     if (!isFree || !isBegin(query.text)) return park(session, query);
-    const [, delivery] = await session.send(query);
-    if (!delivery.ok) throw delivery.error;
-    begun.set(session, query.text);
-    return delivery.result;
+    return begin(session, query, begun);
   };
   const setAtWork = (isAtWork: boolean) => {
     side.isAtWork = isAtWork;
@@ -104,4 +105,19 @@ export function startSide(
       isOver = true;
     },
   };
+}
+
+/** Sends BEGIN at once, so that the call gets the server's answer, and records it for the next statement. */
+async function begin(
+  session: Session,
+  query: pg.QueryConfig,
+  begun: Map<Session, Begun>,
+): Promise<unknown> {
+  const earlier = begun.get(session)?.opening ?? (session.state() === "none" ? "" : undefined);
+  const opening = earlier === undefined ? undefined : `${earlier}\n;${query.text}`;
+  begun.set(session, { begin: query.text, opening });
+  const [, delivery] = await session.send(query);
+  if (delivery.ok) return delivery.result;
+  begun.delete(session);
+  throw delivery.error;
 }

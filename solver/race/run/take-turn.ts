@@ -1,6 +1,16 @@
 import { idleMsMax, statementMsMax } from "../limits.ts";
 import { RaceProblem } from "../problem.ts";
 import type { Bell } from "./bell.ts";
+import {
+  type Executed,
+  execute,
+  lockTimeoutOf,
+  type Running,
+  refuseTimeout,
+  type Sending,
+  startRunning,
+  type Trail,
+} from "./execute.ts";
 import { hold, resume } from "./holding.ts";
 import { type Lock, readLocks } from "./locks.ts";
 import type { Session, SessionAnswer } from "./session.ts";
@@ -16,13 +26,31 @@ export type Order = {
   turn: Happened;
   /** Numbers the waits, to find the oldest. */
   waits: number;
+  sending: Sending;
+  readonly trails: Map<Session, Trail>;
+  /** The statements that were sent and have no answer yet. */
+  readonly running: Map<Request, { readonly running: Running; readonly done: Promise<void> }>;
+  /** An error from the background, which the scheduler rethrows. */
+  failure: { readonly error: unknown } | undefined;
+};
+
+/** The text and the answer of the commit of an autocommit statement, where it is a turn of its own. */
+const implicitText = "commit -- autocommit";
+export const implicitAnswer: SessionAnswer = { done: "COMMIT", columns: undefined, rows: [] };
+
+/** A session that ran in a turn. */
+export type Actor = {
+  readonly side: number;
+  readonly running: Running;
+  /** `undefined` while it waits. */
+  answer: SessionAnswer | undefined;
 };
 
 type Happened = {
   /** The answers with their sides, in the order of arrival. */
   readonly answers: (readonly [number, SessionAnswer])[];
-  /** The sessions that ran, with their sides: the one that took the turn, and those that it unblocked. */
-  readonly acted: Map<Session, number>;
+  /** The sessions that ran: the one that took the turn, and those that it unblocked. */
+  readonly acted: Map<Session, Actor>;
 };
 
 /**
@@ -36,8 +64,10 @@ export async function takeTurn(
   request: Request,
   isAlone = false,
 ): Promise<readonly Lock[] | undefined> {
-  order.turn = { answers: [], acted: new Map([[request.session, side.place]]) };
-  send(order, side, request);
+  const running = startRunning(order.world, request, trailOf(order, request.session));
+  const actors = new Map([[request.session, { side: side.place, running, answer: undefined }]]);
+  order.turn = { answers: [], acted: actors };
+  send(order, side, request, running);
   for (;;) {
     await untilQuiet(order);
     const waiting = order.sides.flatMap(({ place, requests }) =>
@@ -52,10 +82,29 @@ export async function takeTurn(
       .filter(({ request: each }) => !isStillWaiting(each, locks))
       .sort((one, other) => one.request.since - other.request.since);
     if (next === undefined) return locks;
-    order.turn.acted.set(next.request.session, next.place);
+    const resumed = runningOf(order, next.request);
+    order.turn.acted.set(next.request.session, {
+      side: next.place,
+      running: resumed,
+      answer: undefined,
+    });
     next.request.state = "sent";
     resume(next.request.session.process);
   }
+}
+
+/** Returns what is known about a session in this order. */
+export function trailOf({ trails }: Order, session: Session): Trail {
+  const fresh = { hasSnapshot: false, isOpaque: false, mayTimeOut: false, probe: undefined };
+  const trail = trails.get(session) ?? fresh;
+  trails.set(session, trail);
+  return trail;
+}
+
+function runningOf({ running }: Order, request: Request): Running {
+  const found = running.get(request);
+  if (found === undefined) throw new Error(`${request.query.text} is not running`);
+  return found.running;
 }
 
 /** Reads the locks of all sessions. */
@@ -73,25 +122,54 @@ function isStillWaiting({ session, lock }: Request, locks: readonly Lock[]): boo
   );
 }
 
-function send(order: Order, side: Side, request: Request): void {
-  const { session, query, settle } = request;
+function send(order: Order, side: Side, request: Request, running: Running): void {
+  const { session, query } = request;
+  const fail = (error: unknown) => {
+    order.failure ??= { error };
+    order.bell.ring();
+  };
   request.state = "sent";
   session.onWait = (lock) => {
-    if (request.state !== "sent") return;
+    if (request.state !== "sent" || !order.running.has(request)) return;
     request.state = "waits";
     request.lock = lock;
     order.waits += 1;
     request.since = order.waits;
+    if (running.hasLockTimeout) fail(lockTimeoutOf(side.name, query.text));
     order.bell.ring();
   };
-  void session.send(query).then(([answer, delivery]) => {
-    order.turn.answers.push([side.place, answer]);
-    side.requests.splice(side.requests.indexOf(request), 1);
+  const sending = () => order.sending;
+  const done = execute(order.world, request, { trail: trailOf(order, session), running, sending })
+    .then((executed) => answer(order, side, request, executed))
+    .catch(fail);
+  order.running.set(request, { running, done });
+}
+
+/** Hands a statement's answer to its call, or parks the commit that must come first. */
+function answer(order: Order, side: Side, request: Request, executed: Executed): void {
+  const { delivery, isUncommitted } = executed;
+  const given = request.isImplicit && delivery.ok ? implicitAnswer : executed.answer;
+  order.running.delete(request);
+  refuseTimeout(side.name, request.query.text, given);
+  order.turn.answers.push([side.place, given]);
+  const actor = order.turn.acted.get(request.session);
+  if (actor !== undefined) actor.answer = given;
+  const at = side.requests.indexOf(request);
+  if (isUncommitted) {
+    side.requests[at] = {
+      ...request,
+      query: { text: implicitText },
+      isImplicit: true,
+      settle: (committed) => request.settle(committed.ok ? delivery : committed),
+      state: "parked",
+    };
+  } else {
+    side.requests.splice(at, 1);
     side.isAtWork = true;
-    settle(delivery);
+    request.settle(delivery);
     if (side.requests.length > 0) void restSoon(order, side);
-    order.bell.ring();
-  });
+  }
+  order.bell.ring();
 }
 
 /** Marks a side as idle after three event loop turns, since it may be awaiting its other statements. */
@@ -102,8 +180,10 @@ async function restSoon({ bell }: Order, side: Side): Promise<void> {
 }
 
 /** Waits until no call and no statement is running. */
-export async function untilQuiet({ sides, bell }: Order): Promise<void> {
+export async function untilQuiet(order: Order): Promise<void> {
+  const { sides, bell } = order;
   for (;;) {
+    if (order.failure !== undefined) throw order.failure.error;
     const atWork = sides.find(({ isAtWork }) => isAtWork);
     const sent = sides.flatMap(({ requests }) => requests).find(({ state }) => state === "sent");
     if (atWork === undefined && sent === undefined) return;

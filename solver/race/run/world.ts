@@ -1,84 +1,106 @@
 import type { RaceLevel } from "@receipts/formats/solver/race.ts";
 import type pg from "pg";
+import { type Connections, connectionsTo } from "./connections.ts";
+import { hazardsIn } from "./hazards.ts";
 import type { Lock } from "./locks.ts";
-import { makeSchema, refuseChangedSchema, type Schema } from "./schema.ts";
-import { asText, connect, type DatabaseAddress, openSession, type Session } from "./session.ts";
+import { readRemainingRows, readRows, refuseNewRows, type Tables } from "./read-tables.ts";
+import { prepareRestore, type Restorer } from "./restore.ts";
+import { readSchema, type Schema } from "./schema.ts";
+import { connect, type DatabaseAddress, type Observer } from "./session.ts";
 
-/** The rows of each table in the server's texts, in the order of the schema's tables. */
-export type Tables = readonly (readonly (readonly (string | null)[])[])[];
+export type { Tables };
 
 /** A database with the setup in it, and the connections of each side. */
-export type World = {
-  readonly schema: Schema;
-  /** The connection that resets and inspects the database, and takes no turns. */
-  readonly observer: pg.Client;
-  /** The tables after the setup. */
-  readonly initial: Tables;
-  /** By side: the sessions opened so far, at least one. */
-  readonly sessions: readonly (readonly Session[])[];
-  readonly openSession: (side: number) => Promise<Session>;
-  /** Restores the state after the setup, and sets the default isolation level. */
-  readonly reset: (level: RaceLevel["level"]) => Promise<void>;
-  /** Reads the committed tables. Takes a table that is locked against readers from `before`. */
-  readonly readTables: (before?: Tables, locks?: readonly Lock[]) => Promise<Tables>;
-  readonly close: () => Promise<void>;
+export type World = Pick<Connections, "observer" | "sessions" | "spent" | "openSession" | "close"> &
+  Pick<Restorer, "hasTemplate" | "saveTemplate" | "isCodeChanged"> & {
+    readonly schema: Schema;
+    /** The tables after the setup. */
+    readonly initial: Tables;
+    /** Restores the state after the setup, gives each side a session, and sets the default isolation level. */
+    readonly reset: (level: RaceLevel["level"]) => Promise<void>;
+    /**
+     * Reads the committed tables. Takes a table that is locked against readers from `before`. Without
+     * arguments, it reads the tables at the end of an order.
+     */
+    readonly readTables: (before?: Tables, locks?: readonly Lock[]) => Promise<Tables>;
+    /** Whether sessions must publish their counts after each transaction. */
+    readonly needsCounts: boolean;
+    readonly marks: Marks;
+  };
+
+type Marks = {
+  /** Whether a transaction of this order may have committed without publishing its counts. */
+  hasUncounted: boolean;
+  /** Whether a query of the observer, such as a rule, may have read transaction ids. */
+  areIdsObserved: boolean;
 };
 
-/** Returns SQL that clears a session's state, except for the driver's prepared statements. */
-const forget = (level: RaceLevel["level"]) =>
-  `close all; set session authorization default; reset role; reset all; discard sequences; discard temp;
-  select pg_advisory_unlock_all(); set default_transaction_isolation = '${level}'`;
+export type WorldOptions = {
+  readonly sides: number;
+  /** The tables whose row order does not matter. */
+  readonly logs?: readonly string[] | undefined;
+};
 
-/** Runs the setup and opens a connection for each side. Throws the server's error where the setup fails. */
+/** Up to this number of tables, reading all of them is faster than asking which were written. */
+const fewTables = 8;
+
+/** Takes the current contents of a database as the state from which every order starts. */
 export async function openWorld(
   place: DatabaseAddress,
-  { setup, sides }: { readonly setup: string; readonly sides: number },
+  { sides, logs = [] }: WorldOptions,
 ): Promise<World> {
-  const observer = await connect(place);
-  const schema = await makeSchema(observer, setup);
-  const sessions: Session[][] = await Promise.all(
-    Array.from({ length: sides }, async () => [await openSession(place)]),
-  );
-  const readTables: World["readTables"] = async (before, locks = []) => {
-    const { tables } = schema;
-    const isKept = (oid: number) =>
-      locks.some(({ relation, mode }) => relation === oid && mode === "AccessExclusiveLock");
-    const open = tables.filter(({ oid }) => before === undefined || !isKept(oid));
-    if (open.length === 0) return before ?? [];
-    const text = open.map(({ read }) => read).join(";");
-    const answers: unknown = await observer.query({ text, rowMode: "array", types: asText });
-    const found = Array.isArray(answers) ? answers : [answers];
-    return tables.map((table, at) => {
-      const place = open.indexOf(table);
-      return place < 0 ? (before?.[at] ?? []) : found[place].rows;
-    });
-  };
-  let resets = 0;
-  let now: RaceLevel["level"] = "read committed";
+  const client = await connect(place);
+  const schema = await readSchema(client, logs);
+  const { tables, relations, code } = schema;
+  const connections = connectionsTo(place, client, sides);
+  const { observer, sessions, openSession } = connections;
+  const restorer = await prepareRestore(place, connections, schema);
+  const found = await readRows(observer, tables);
+  const initial = tables.map((table) => found.get(table) ?? []);
+  const hasViews = [...relations.values()].some(({ kind }) => kind === "m");
+  if (hasViews || code.anywhere.has("catalog")) await restorer.saveTemplate();
+  const areIdsObserved = [...code.onRead.values()].some((hazards) => hazards.has("ids"));
+  const marks: Marks = { hasUncounted: false, areIdsObserved };
   return {
+    ...connections,
+    ...restorer,
+    observer: watchingIds(observer, schema, marks),
     schema,
-    observer,
-    sessions,
-    openSession: async (side) => {
-      const session = await openSession(place);
-      await session.send({ text: forget(now) });
-      sessions[side]?.push(session);
-      return session;
-    },
+    initial,
+    marks,
+    needsCounts: tables.length > fewTables || schema.logs.size > 0,
     reset: async (level) => {
-      // Check after the first order only, assuming that the others change the schema alike.
-      if (resets === 1) await refuseChangedSchema(observer, schema);
-      resets += 1;
-      now = level;
-      await Promise.all([
-        observer.query(schema.reset),
-        ...sessions.flat().map((session) => session.send({ text: forget(level) })),
-      ]);
+      await connections.clear(level);
+      await restorer.restore();
+      marks.hasUncounted = false;
+      await Promise.all(sessions.flatMap((own, side) => (own.length > 0 ? [] : openSession(side))));
     },
-    initial: await readTables(),
-    readTables,
-    close: async () => {
-      await Promise.all([observer.end(), ...sessions.flat().map((session) => session.close())]);
+    readTables: async (before, locks = []) => {
+      const isCounted = tables.length > fewTables && !marks.hasUncounted;
+      const written = isCounted ? await restorer.written() : undefined;
+      const isAny = written === undefined || [...written].some((oid) => !relations.has(oid));
+      const locked = excludedBy(locks, schema);
+      const wanted = tables.filter(({ oid }) => !locked.has(oid) && (isAny || written.has(oid)));
+      const mayBeAltered = isAny && restorer.hasTemplate();
+      if (mayBeAltered && before === undefined) await refuseNewRows(observer, schema);
+      const rows = await (mayBeAltered ? readRemainingRows : readRows)(observer, wanted);
+      return tables.map((table, at) => rows.get(table) ?? (before ?? initial)[at] ?? []);
     },
   };
+}
+
+/** Returns the oids of the tables that a reader would have to wait for. */
+function excludedBy(locks: readonly Lock[], { relations }: Schema): ReadonlySet<number> {
+  const exclusive = locks.filter(({ mode }) => mode === "AccessExclusiveLock");
+  return new Set(exclusive.flatMap(({ relation }) => relations.get(relation ?? 0)?.owner ?? []));
+}
+
+/** Returns an observer that records whether one of its queries reads transaction ids. */
+function watchingIds(observer: Observer, { code }: Schema, marks: Marks): Observer {
+  const query = (...given: readonly [string | pg.QueryConfig, ...unknown[]]) => {
+    const text = typeof given[0] === "string" ? given[0] : given[0].text;
+    marks.areIdsObserved ||= hazardsIn(text, code.functions).has("ids");
+    return Reflect.apply(observer.query, observer, given);
+  };
+  return { query: query as Observer["query"] };
 }

@@ -8,6 +8,7 @@ import {
   notFoundMessage,
 } from "@receipts/postgres/installations.ts";
 import { RaceProblem } from "../problem.ts";
+import { logSettings, readLog } from "./server-log.ts";
 
 /** A private, temporary PostgreSQL. */
 export type Server = {
@@ -26,6 +27,9 @@ const settings: Readonly<Record<string, string>> = {
   wal_level: "minimal",
   max_wal_senders: "0",
   shared_buffers: "64MB",
+  // The activity counters of a session do not include those of its parallel workers.
+  max_worker_processes: "0",
+  ...logSettings,
 };
 
 /**
@@ -93,6 +97,7 @@ async function launch(
   });
   const ended = new Promise<void>((resolve) => guarded.once("exit", () => resolve()));
   await ready(guarded, postgres);
+  if (guarded.stderr !== null) readLog(folder, guarded.stderr);
   forgetChild(guarded);
   return {
     folder,
@@ -124,7 +129,7 @@ function ready(server: ChildProcess, program: string): Promise<void> {
   return new Promise((resolve, reject) => {
     server.once("close", () => reject(cannotStart(program, log)));
     server.stderr?.on("data", (bytes: Buffer) => {
-      // Keep draining the pipe after the start, but ignore it: a later FATAL concerns one connection only.
+      // A later FATAL concerns one connection only.
       if (isReady) return;
       log += bytes.toString("utf8");
       isReady = log.includes("ready to accept connections");

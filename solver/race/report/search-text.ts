@@ -1,0 +1,17 @@
+import type { RaceLevel } from "@receipts/formats/solver/race.ts";
+import { isBroken } from "@receipts/formats/solver/race-walk.ts";
+
+/** Labels the second pass of a level. */
+export const overlapLabel = "with overlapping autocommit writes";
+
+/** Returns whether a level without counts is known to be broken. Code that is not deterministic proves nothing. */
+export function isBrokenUncounted({ undecided, outcomes }: RaceLevel): boolean {
+  return outcomes.some(isBroken) && !undecided?.includes(" is not deterministic: ");
+}
+
+/** Renders why a level has no counts, and what the search established. */
+export function undecidedText({ undecided, preemptions, outcomes }: RaceLevel): string {
+  if (preemptions === undefined || outcomes.some(isBroken)) return `${undecided}`;
+  const bound = `${preemptions} preemption${preemptions === 1 ? "" : "s"}`;
+  return `${undecided}; no violation ${preemptions === 0 ? "without preemptions" : `with up to ${bound}`}`;
+}

@@ -1,0 +1,123 @@
+import type pg from "pg";
+import { RaceProblem } from "../problem.ts";
+import { connect, type DatabaseAddress, type Observer } from "./session.ts";
+
+/** Databases that this process has made, to name the next one. */
+let made = 0;
+
+/** By socket folder: the end of the last race that was asked for. */
+const queues = new Map<string, Promise<unknown>>();
+
+/**
+ * Runs `work` in a new, empty database, and afterwards drops that database and the roles that were created.
+ * Races on one server run one at a time, because they share roles and transaction ids.
+ */
+export function inDatabase<Result>(
+  host: string,
+  work: (place: DatabaseAddress) => Promise<Result>,
+): Promise<Result> {
+  made += 1;
+  const database = `yichus_race_${made}`;
+  const run = () =>
+    asAdmin(host, async (admin) => {
+      const cluster = await readCluster(admin);
+      await copyDatabase(admin, "template0", database);
+      try {
+        return await work({ host, database });
+      } finally {
+        await admin.query(`drop database if exists ${database} with (force)`);
+        await admin.query(`drop database if exists ${database}_start`);
+        await restoreCluster(admin, cluster);
+      }
+    });
+  const result = (queues.get(host) ?? Promise.resolve()).then(run);
+  queues.set(
+    host,
+    result.catch(() => undefined),
+  );
+  return result;
+}
+
+/** A copy of a database, with the roles and settings at that time. */
+export type Template = {
+  /** Returns whether the roles or settings differ from those of the copy. */
+  readonly isClusterChanged: (client: Observer) => Promise<boolean>;
+  /** Replaces the database by the copy. */
+  readonly restore: () => Promise<void>;
+};
+
+/** Copies a database, to which nobody may be connected. */
+export function saveTemplate({ host, database }: DatabaseAddress): Promise<Template> {
+  return asAdmin(host, async (admin) => {
+    await copyDatabase(admin, database, `${database}_start`);
+    const cluster = await readCluster(admin);
+    return {
+      isClusterChanged: async (client) =>
+        JSON.stringify(await readCluster(client)) !== JSON.stringify(cluster),
+      restore: () =>
+        asAdmin(host, async (again) => {
+          await again.query(`drop database ${database} with (force)`);
+          await copyDatabase(again, `${database}_start`, database);
+          await restoreCluster(again, cluster);
+          if ((await readCluster(again)).rights === cluster.rights) return;
+          throw new RaceProblem(
+            "A transaction changes a role of the setup, which cannot be restored between interleavings. Change the role in the setup instead.",
+          );
+        }),
+    };
+  });
+}
+
+async function asAdmin<Result>(
+  host: string,
+  work: (admin: pg.Client) => Promise<Result>,
+): Promise<Result> {
+  const admin = await connect({ host, database: "postgres" });
+  try {
+    return await work(admin);
+  } finally {
+    await admin.end();
+  }
+}
+
+async function copyDatabase(admin: pg.Client, from: string, to: string): Promise<void> {
+  // The default strategy logs every block and takes twice the time.
+  await admin.query(`create database ${to} template ${from} strategy file_copy`);
+}
+
+/** The state that all databases of a server share. The texts are JSON. */
+type Cluster = { readonly roles: string; readonly rights: string; readonly settings: string };
+
+async function readCluster(client: Observer): Promise<Cluster> {
+  const { rows } = await client.query<Cluster>(`select
+    (select json_agg(oid order by oid) from pg_authid)::text as roles,
+    json_build_array((select json_agg(a order by oid) from pg_authid a),
+      (select json_agg(m order by roleid, member) from pg_auth_members m))::text as rights,
+    (select coalesce(json_agg(json_build_object('name', datname, 'role', setrole, 'config', setconfig)
+        order by datname, setrole), '[]')
+      from pg_db_role_setting left join pg_database d on d.oid = setdatabase)::text as settings`);
+  const [cluster] = rows;
+  if (cluster === undefined) throw new Error("the server did not describe its roles");
+  return cluster;
+}
+
+/** Drops the roles that are new, and restores the settings of ALTER ROLE and ALTER DATABASE. */
+async function restoreCluster(admin: pg.Client, { roles, settings }: Cluster): Promise<void> {
+  const now = await readCluster(admin);
+  if (now.roles !== roles) {
+    const { rows } = await admin.query<{ name: string }>(
+      `select quote_ident(rolname) as name from pg_authid
+      where oid::text not in (select json_array_elements_text($1))`,
+      [roles],
+    );
+    const names = rows.map(({ name }) => name).join(", ");
+    if (names !== "") await admin.query(`drop owned by ${names}; drop role ${names}`);
+  }
+  if (now.settings === settings) return;
+  await admin.query("delete from pg_db_role_setting");
+  await admin.query(
+    `insert into pg_db_role_setting select coalesce(d.oid, 0), role, config
+    from json_to_recordset($1) as s (name name, role oid, config text[]) left join pg_database d on datname = name`,
+    [settings],
+  );
+}

@@ -1,0 +1,105 @@
+import { bareText, kindOf } from "./sql-text.ts";
+
+/**
+ * An effect of SQL code that its locks do not show:
+ * - `opaque`: it may do anything, such as release locks by catching an exception;
+ * - `clock`: it reads the current time;
+ * - `start time`: it reads the time at which its transaction began;
+ * - `ids`: it reads transaction ids or snapshots, which reveal the order of first writes;
+ * - `catalog`: it may change more than rows and sequences;
+ * - `session`: it may leave state in the session that only a new connection clears;
+ * - `lock timeout`, `other timeout`: it may set a timeout.
+ */
+export type Hazard =
+  | "opaque"
+  | "clock"
+  | "start time"
+  | "ids"
+  | "catalog"
+  | "session"
+  | "lock timeout"
+  | "other timeout";
+
+export type Hazards = ReadonlySet<Hazard>;
+
+/** The hazards of each function, by its name in lower case, including those of the functions that it calls. */
+export type FunctionHazards = ReadonlyMap<string, Hazards>;
+
+/** These are searched in strings too, which may be executed. */
+const patterns: readonly (readonly [Hazard, RegExp])[] = [
+  ["clock", /\b(?:clock_timestamp|statement_timestamp|timeofday|uuidv7|uuid_generate_v1\w*)\b/i],
+  [
+    "start time",
+    /\bnow"?\s*\(|'\s*now\s*'|\b(?:current_time(?:stamp)?|localtime(?:stamp)?|transaction_timestamp)\b/i,
+  ],
+  ["ids", /xact_id|txid_|_snapshot\b|\bxm(?:in|ax)\b/i],
+  ["catalog", /\blo_(?:creat|import|unlink|put|from_bytea|open)/i],
+  [
+    "session",
+    /\bsetseed\b|\bset_config\b|\bset\s+(?:local\s+|session\s+)?"?\w+"?\.[\w".]+\s*(?:=|to\b)/i,
+  ],
+  ["lock timeout", /\block_timeout\b/i],
+  ["other timeout", /\b(?:statement|transaction|idle_in_transaction_session)_timeout\b/i],
+];
+
+/** PostgreSQL's volatile or `pg_` names whose effects are local, or are tracked in another way. */
+const understood =
+  /^(?:nextval|currval|lastval|setval|random(?:_normal)?|gen_random_(?:uuid|bytes)|gen_salt|uuidv[47]|uuid_generate_v\w+|set_config|clock_timestamp|timeofday|system|bernoulli|txid_current\w*|pg_(?:catalog|typeof|notify|sleep\w*|backend_pid|(?:try_)?advisory_\w+|current_xact_id\w*|current_snapshot|snapshot_\w+|visible_in_snapshot))$/;
+
+const definition =
+  /\b(?:create|alter|drop|truncate|refresh|grant|revoke|reassign|reindex|cluster|vacuum|import|comment\s+on|security\s+label)\b/;
+
+/** Returns whether the effects of a volatile function without a readable body are known. */
+export function isUnderstood(name: string): boolean {
+  return understood.test(name);
+}
+
+/** Returns the names that a text may refer to, in lower case. */
+export function namesIn(text: string): ReadonlySet<string> {
+  const lower = text.toLowerCase();
+  const quoted = [...lower.matchAll(/"([^"]+)"(?=\s*\()/g)].map(([, name = ""]) => name);
+  return new Set([...(lower.match(/[\w$\u0080-\uffff]+/g) ?? []), ...quoted]);
+}
+
+/** Returns the hazards of an expression or a query, with those of the functions that it names. */
+export function hazardsIn(text: string, functions: FunctionHazards): Set<Hazard> {
+  const found = new Set(
+    patterns.flatMap(([hazard, pattern]) => (pattern.test(text) ? hazard : [])),
+  );
+  for (const name of namesIn(text)) {
+    if (name.startsWith("pg_") && !isUnderstood(name)) found.add("opaque");
+    for (const hazard of functions.get(name) ?? []) found.add(hazard);
+  }
+  return found;
+}
+
+/** Returns the hazards that the commands in a function's body add to those of its expressions. */
+export function hazardsOfBody(body: string): readonly Hazard[] {
+  const bare = bareText(body);
+  if (definition.test(bare) || /\bexecute\b|\bdo\s+(?:\?|language\b)/.test(bare)) {
+    return ["opaque", "catalog"];
+  }
+  return /\bexception\s+when\b|\block\b|\bset\s+constraints\b/.test(bare) ? ["opaque"] : [];
+}
+
+/** Returns the hazards of a statement, apart from those of the tables that it touches. */
+export function hazardsOfStatement(
+  {
+    text,
+    values = [],
+  }: { readonly text: string; readonly values?: readonly unknown[] | undefined },
+  functions: FunctionHazards,
+): Hazards {
+  const found = hazardsIn(text, functions);
+  const strings = values.filter((value) => typeof value === "string");
+  if (strings.some((value) => /^\s*now\s*$/i.test(value))) found.add("start time");
+  if (strings.includes("lock_timeout")) found.add("lock timeout");
+  const bare = bareText(text);
+  if (kindOf(text) === "other") {
+    found.add("opaque");
+    if (definition.test(bare) || /(?:^|;)\s*do\b/.test(bare)) found.add("catalog");
+  }
+  // SELECT INTO creates a table.
+  if (/(?<!\b(?:insert|merge)\s+)\binto\b/.test(bare)) found.add("opaque").add("catalog");
+  return found;
+}

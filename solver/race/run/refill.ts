@@ -1,0 +1,84 @@
+import { kept, type Schema } from "./schema.ts";
+import type { Observer } from "./session.ts";
+
+/** Returns the SQL that restores the given tables and sequences, by oid, to their state after the setup. */
+export type Refill = (written: ReadonlySet<number>) => string;
+
+/**
+ * Copies every table, so that each order can start from it. A table is restored by truncating it, which leaves
+ * no dead rows, so unsorted queries return their rows in the same order every time.
+ */
+export async function prepareRefill(observer: Observer, schema: Schema): Promise<Refill> {
+  const { tables, relations } = schema;
+  const fills = new Map<number, string>();
+  const copies = [`create schema ${kept}`];
+  for (const { oid, stored } of tables) {
+    const { name, kind } = relations.get(oid) ?? {};
+    if (kind !== "r") continue;
+    const copy = `${kept}.t${oid}`;
+    copies.push(
+      `create table ${copy} with (autovacuum_enabled = false) as select * from only ${name}`,
+      `alter table ${name} set (autovacuum_enabled = false)`,
+    );
+    const into = stored === "" ? name : `${name} (${stored}) overriding system value`;
+    fills.set(oid, `insert into ${into} select ${stored} from ${copy}`);
+  }
+  await observer.query(copies.join(";"));
+  const sequences = await sequenceResets(observer, schema);
+  const followers = await followersOf(observer);
+  const always = await alwaysTriggers(observer);
+  return (written) => {
+    const emptied = new Set(
+      [...written].filter((oid) => /[rp]/.test(relations.get(oid)?.kind ?? "")),
+    );
+    for (const oid of emptied) for (const other of followers.get(oid) ?? []) emptied.add(other);
+    const names = [...emptied].flatMap((oid) => relations.get(oid)?.name ?? []);
+    const triggers = always.filter(({ oid }) => emptied.has(oid));
+    return [
+      // These writes must not count as those of the next order.
+      "set local track_counts = off",
+      // Triggers and foreign keys have already run for these rows, in the setup.
+      "set local session_replication_role = replica",
+      ...triggers.map(({ table, name }) => `alter table ${table} disable trigger ${name}`),
+      ...(names.length > 0 ? [`truncate ${names.join(", ")}`] : []),
+      ...[...emptied].flatMap((oid) => fills.get(oid) ?? []),
+      ...[...written].flatMap((oid) => sequences.get(oid) ?? []),
+      ...triggers.map(({ table, name }) => `alter table ${table} enable always trigger ${name}`),
+    ].join(";");
+  };
+}
+
+async function sequenceResets(
+  observer: Observer,
+  { relations }: Schema,
+): Promise<ReadonlyMap<number, string>> {
+  const resets = new Map<number, string>();
+  for (const [oid, { name, kind }] of relations) {
+    if (kind !== "S") continue;
+    const { rows } = await observer.query<{ value: string; called: boolean }>(
+      `select last_value::text as value, is_called as called from ${name}`,
+    );
+    resets.set(oid, `select setval(${oid}, ${rows[0]?.value}, ${rows[0]?.called})`);
+  }
+  return resets;
+}
+
+/** Returns, for each table, those that TRUNCATE empties or requires with it: its children and its referrers. */
+async function followersOf(observer: Observer): Promise<ReadonlyMap<number, readonly number[]>> {
+  const { rows } = await observer.query<{ oid: number; others: readonly number[] }>(`
+    select oid, array_agg(other) as others from (
+      select confrelid, conrelid from pg_constraint where contype = 'f'
+      union select inhparent, inhrelid from pg_inherits) as edges (oid, other)
+    group by oid`);
+  return new Map(rows.map(({ oid, others }) => [oid, others]));
+}
+
+/** Returns the triggers that fire on replicas too, such as those that forbid truncating. */
+async function alwaysTriggers(observer: Observer) {
+  const { rows } = await observer.query<{ oid: number; table: string; name: string }>(`
+    select tgrelid as oid, tgrelid::regclass::text as table, quote_ident(tgname) as name
+    from pg_trigger join pg_class on pg_class.oid = tgrelid
+    where tgenabled = 'A' and not tgisinternal and relkind = 'r'
+    order by pg_trigger.oid`);
+  return rows;
+}

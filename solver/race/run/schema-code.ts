@@ -1,0 +1,102 @@
+import type pg from "pg";
+import {
+  type FunctionHazards,
+  type Hazard,
+  type Hazards,
+  hazardsIn,
+  hazardsOfBody,
+  isUnderstood,
+} from "./hazards.ts";
+
+/** The hazards of the code in a schema, by the way in which a statement can reach that code. */
+export type SchemaCode = {
+  readonly functions: FunctionHazards;
+  /** By relation oid: of its view definition, policies and partition key. */
+  readonly onRead: ReadonlyMap<number, Hazards>;
+  /** By relation oid: of its defaults, constraints, indexes, triggers and rules. */
+  readonly onWrite: ReadonlyMap<number, Hazards>;
+  /** Of code that any statement may run without naming it: operators, casts, aggregates, domains, settings. */
+  readonly always: Hazards;
+  /** Of all the code together. */
+  readonly anywhere: Hazards;
+};
+
+/** The first oid of an object that initdb did not create. */
+const firstUserOid = 16384;
+
+/** Reads the code that the setup created, and finds its hazards. */
+export async function readSchemaCode(observer: pg.Client): Promise<SchemaCode> {
+  const { functions, own } = await readFunctions(observer);
+  const { rows } = await observer.query<{ place: string; oid: number; source: string | null }>(`
+    select 'write' as place, adrelid as oid, pg_get_expr(adbin, adrelid) as source from pg_attrdef
+    union all select case when conrelid = 0 then 'always' else 'write' end, conrelid, pg_get_constraintdef(oid)
+      from pg_constraint where oid >= ${firstUserOid} and contype in ('c', 'x')
+    union all select 'write', tgrelid, pg_get_triggerdef(oid) from pg_trigger where not tgisinternal
+    union all select 'write', indrelid, pg_get_indexdef(indexrelid) from pg_index
+      where indrelid >= ${firstUserOid} and (indexprs is not null or indpred is not null)
+    union all select case ev_type when '1' then 'read' else 'write' end, ev_class, pg_get_ruledef(oid)
+      from pg_rewrite where oid >= ${firstUserOid}
+    union all select 'read', polrelid,
+      concat(pg_get_expr(polqual, polrelid), ' ', pg_get_expr(polwithcheck, polrelid)) from pg_policy
+    union all select 'read', partrelid, pg_get_partkeydef(partrelid) from pg_partitioned_table
+    union all select 'always', 0, typdefault from pg_type where oid >= ${firstUserOid} and typdefault is not null
+    union all select 'always', 0, oprcode::text from pg_operator where oid >= ${firstUserOid}
+    union all select 'always', 0, castfunc::regproc::text from pg_cast where oid >= ${firstUserOid}
+    union all select 'always', 0, concat_ws(' ', aggtransfn, aggfinalfn) from pg_aggregate
+      where aggfnoid::oid >= ${firstUserOid}
+    union all select 'always', 0, setconfig::text from pg_db_role_setting`);
+  const [onRead, onWrite] = [new Map<number, Hazards>(), new Map<number, Hazards>()];
+  const always = new Set<Hazard>();
+  const anywhere = new Set(own.flatMap((name) => [...(functions.get(name) ?? [])]));
+  for (const { place, oid, source } of rows) {
+    const found = hazardsIn(source ?? "", functions);
+    const byOid = place === "read" ? onRead : onWrite;
+    for (const hazard of found) anywhere.add(hazard);
+    if (place === "always") for (const hazard of found) always.add(hazard);
+    else byOid.set(oid, new Set([...(byOid.get(oid) ?? []), ...found]));
+  }
+  return { functions, onRead, onWrite, always, anywhere };
+}
+
+type FunctionRow = {
+  readonly name: string;
+  readonly language: string;
+  readonly volatile: boolean;
+  readonly own: boolean;
+  readonly body: string;
+  /** Default arguments and SET clauses. */
+  readonly head: string;
+};
+
+/** Returns the hazards of all functions, and the names of those that the setup created. */
+async function readFunctions(
+  observer: pg.Client,
+): Promise<{ readonly functions: FunctionHazards; readonly own: readonly string[] }> {
+  const { rows } = await observer.query<FunctionRow>(`
+    select lower(proname) as name, lanname as language, provolatile = 'v' as volatile,
+      p.oid >= ${firstUserOid} as own,
+      case when p.oid < ${firstUserOid} then '' else coalesce(pg_get_function_sqlbody(p.oid), prosrc) end as body,
+      concat(pg_get_expr(proargdefaults, 0), ' ', proconfig) as head
+    from pg_proc p join pg_language l on l.oid = prolang
+    where p.oid >= ${firstUserOid} or (provolatile = 'v' and prorettype <> 'trigger'::regtype)`);
+  const functions = new Map(rows.map(({ name }) => [name, new Set<Hazard>()]));
+  const add = (name: string, hazards: Iterable<Hazard>) => {
+    for (const hazard of hazards) functions.get(name)?.add(hazard);
+  };
+  const readable = rows.filter(({ own, language }) => own && /^(?:sql|plpgsql)$/.test(language));
+  for (const row of rows) {
+    const { name, own, language, volatile, body } = row;
+    if (readable.includes(row)) add(name, hazardsOfBody(body));
+    else if (own && !/^(?:c|internal)$/.test(language)) add(name, unreadable);
+    else if (volatile && !isUnderstood(name)) add(name, ["opaque"]);
+  }
+  const size = () => [...functions.values()].reduce((sum, each) => sum + each.size, 0);
+  for (let before = -1; before !== size(); ) {
+    before = size();
+    for (const { name, head, body } of readable) add(name, hazardsIn(`${head} ${body}`, functions));
+  }
+  return { functions, own: rows.filter(({ own }) => own).map(({ name }) => name) };
+}
+
+/** What a function in another language, such as PL/Python, may do. */
+const unreadable: readonly Hazard[] = ["opaque", "start time", "ids", "catalog", "session"];

@@ -1,0 +1,59 @@
+/**
+ * What the scheduler knows about a text from its syntax alone:
+ * - `query`: one statement that reads or writes rows, and takes a snapshot;
+ * - `quiet`: one statement that only changes or shows the session's own state;
+ * - `release`: RELEASE SAVEPOINT, which wakes the sessions that wait for the subtransaction;
+ * - `end`: a plain COMMIT or ROLLBACK;
+ * - `other`: anything else, including a text of several statements.
+ */
+export type TextKind = "query" | "quiet" | "release" | "end" | "other";
+
+/** Comments, strings and quoted names. Nested comments are not matched as a whole. */
+const quoted =
+  /--[^\n\r]*|\/\*[\s\S]*?\*\/|(?<![\w$])[eE]'(?:[^'\\]|\\[\s\S]|'')*'|'(?:[^']|'')*'|"(?:[^"]|"")*"|(?<![\w$])(\$(?:[^\W\d]\w*)?\$)[\s\S]*?\1/g;
+
+const kinds: readonly (readonly [TextKind, RegExp])[] = [
+  ["query", /^[\s(]*(?:select|insert|update|delete|merge|with|values|table)\b/],
+  ["quiet", /^(?:show|savepoint|reset|set(?!\s+(?:constraints|transaction\s+snapshot)\b))\b/],
+  ["release", /^release\b/],
+  ["end", /^(?:commit|end|rollback|abort)(?:\s+(?:work|transaction))?$/],
+];
+
+export function kindOf(text: string): TextKind {
+  const bare = bareText(text).replace(/[\s;]+$/, "");
+  // A backslash before a quote ends the string or not, depending on a setting.
+  const isAmbiguous = /\*\/|['$]\w*\$|'/.test(bare) || (text.includes("\\'") && text.includes(";"));
+  if (isAmbiguous || bare.includes(";")) return "other";
+  return kinds.find(([, pattern]) => pattern.test(bare))?.[0] ?? "other";
+}
+
+/** Returns a text in lower case and without comments, with `?` for each string and quoted name. */
+export function bareText(text: string): string {
+  return text
+    .replace(quoted, (match) => (/^(?:--|\/\*)/.test(match) ? " " : " ? "))
+    .trim()
+    .toLowerCase();
+}
+
+const literal = new RegExp(
+  String.raw`(?<=\b(?:savepoint|rollback\s+to|release)\s+)(?!savepoint\b)(?:\w+|"[^"]*")|${quoted.source}|(?<![\w$.])(?:\d+\.\d+|\d{6,})(?:e[-+]?\d+)?`,
+  "gi",
+);
+
+/**
+ * Replaces each value that a client may have written into a text: strings, long numbers, fractions, comments
+ * and savepoint names. `replace` receives the value and its index.
+ */
+export function replaceLiterals(
+  text: string,
+  replace: (value: string, at: number) => string,
+): string {
+  let count = 0;
+  return text.replace(literal, (match: string, _tag: unknown, offset: number) => {
+    const isName =
+      match.startsWith('"') && !/(?:savepoint|to|release)\s+$/i.test(text.slice(0, offset));
+    if (isName) return match;
+    count += 1;
+    return replace(match, count - 1);
+  });
+}

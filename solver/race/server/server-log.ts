@@ -1,0 +1,39 @@
+import { createInterface } from "node:readline";
+import type { Readable } from "node:stream";
+
+/** Server settings that keep the log short, and start each entry with the process id. */
+export const logSettings = {
+  log_line_prefix: "[%p] ",
+  log_min_error_statement: "panic",
+  log_error_verbosity: "terse",
+  log_checkpoints: "off",
+};
+
+/** The socket folders of the servers whose logs are read. */
+const folders = new Set<string>();
+
+/** By the id of a server process. */
+const listeners = new Map<number, (message: string) => void>();
+
+/** Passes the LOG entries of a server to the listeners of their processes. */
+export function readLog(folder: string, log: Readable): void {
+  folders.add(folder);
+  createInterface({ input: log })
+    .on("line", (line) => {
+      const [, process, message = ""] =
+        /^\[(\d+)\] LOG: +(.*?)(?: at character \d+)?$/.exec(line) ?? [];
+      listeners.get(Number(process))?.(message);
+    })
+    .on("close", () => folders.delete(folder));
+}
+
+/** Returns whether this process reads a server's log. It does not if another process started the server. */
+export function isLogged(folder: string): boolean {
+  return folders.has(folder);
+}
+
+/** Calls `listener` with each LOG entry of a server process. Returns a function that stops this. */
+export function onLogged(process: number, listener: (message: string) => void): () => void {
+  listeners.set(process, listener);
+  return () => void listeners.delete(process);
+}
