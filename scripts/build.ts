@@ -35,6 +35,7 @@ import {
   writeAll,
 } from "receipts/runs/index.ts";
 import { readArguments } from "./arguments.ts";
+import { allPackages } from "./pack/all-packages.ts";
 import { checkSite, type SiteProblem } from "./pages/check-site.ts";
 import { type KeptFiles, keepFiles } from "./pages/kept-files.ts";
 import { renderUnlessUnchanged } from "./pages/last-rendering.ts";
@@ -44,6 +45,7 @@ import { pageKinds } from "./pages/page-kinds.ts";
 import { renderSite } from "./pages/render.ts";
 import { overweight, weigh } from "./pages/weights.ts";
 import { provided } from "./programs/provided.ts";
+import { referencePages } from "./reference/reference-pages.ts";
 import { findOrInstallPostgres } from "./servers/install-postgres.ts";
 import { takeHomeDigests, takeHomeFiles } from "./take-home/files.ts";
 
@@ -163,10 +165,12 @@ async function build(options: Options): Promise<number> {
   const since = await sinceDeploy(previous, rerun);
   const builders = await withOthers(thisBuilder(rerun), options.builder);
   for (const sentence of disagreements(builders)) warn("Another builder", sentence);
-  const takeHome = await takeHomeFiles(rerun);
+  const packages = await allPackages();
+  const takeHome = await takeHomeFiles(rerun, packages);
   await writeForPages({
     "diff.json": encodeDeployDiff(since.diff),
     "builders.json": encodeBuilders(builders),
+    "reference.json": JSON.stringify(await referencePages(packages)),
     "take-home.json": JSON.stringify(takeHomeDigests(takeHome)),
   });
   const folder = path.resolve(inRoot(), out);

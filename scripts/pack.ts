@@ -1,9 +1,8 @@
 import { mkdir, writeFile } from "node:fs/promises";
 import { say } from "@receipts/command-line/terminal.ts";
+import { packageFile } from "@receipts/formats/site/take-home.ts";
 import { readArguments } from "./arguments.ts";
-import { astroPackage } from "./pack/astro-package.ts";
-import { enginePackage } from "./pack/engine-package.ts";
-import { programPackage } from "./pack/program-package.ts";
+import { allPackages } from "./pack/all-packages.ts";
 import { inRoot } from "./paths.ts";
 
 const usage = `npm run pack
@@ -25,15 +24,8 @@ if (values.help) {
   say(usage);
 } else {
   await mkdir(inRoot("build", "packages"), { recursive: true });
-  const packages = [
-    await programPackage("yichus"),
-    await programPackage("evenly"),
-    await enginePackage(),
-    await astroPackage(),
-  ];
-  for (const { name, version, bytes } of packages) {
-    // The name that `npm pack` would give it.
-    const file = `${name.replace(/^@(.+)\//, "$1-")}-${version}.tgz`;
+  for (const { name, version, bytes } of await allPackages()) {
+    const file = packageFile(name, version);
     await writeFile(inRoot("build", "packages", file), bytes);
     say(`build/packages/${file}`);
   }

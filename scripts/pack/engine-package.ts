@@ -11,6 +11,7 @@ export async function enginePackage(): Promise<NpmPackage> {
     workspace: "engine",
     readme: [
       "quick-start",
+      "commands",
       "markdown",
       "teams",
       "pull-requests",

@@ -27,6 +27,7 @@ const contents = {
       "docs/admit/rules.md",
       "docs/admit/batches.md",
       "docs/admit/tables.md",
+      "docs/admit/commands.md",
       "docs/admit/library.md",
       "docs/admit/guarantees.md",
       "docs/admit/limitations.md",
@@ -61,7 +62,6 @@ const madeFrom = [
   "package-lock.json",
   "tsconfig.json",
   "LICENSE",
-  "docs/**/*.md",
   "{solver,ledger,lib,scripts/pack,scripts/programs}/**/*.{ts,mjs,json,md,sql}",
   "content/demos/{admission,ledger/kyoto}/**/*.*",
 ];
@@ -71,10 +71,10 @@ const madeFrom = [
  * give the same bytes.
  */
 export async function programPackage(program: Program): Promise<NpmPackage> {
-  const { folder } = contents[program];
+  const { folder, readme } = contents[program];
   const { name, version } = manifestIn(folder);
   const bytes = await cachedFrom(
-    () => [program, JSON.stringify(repositoryFields(folder)), ...sources(...madeFrom)],
+    () => [program, JSON.stringify(repositoryFields(folder)), ...sources(...madeFrom, ...readme)],
     async () => (await makePackage(program)).bytes,
   );
   return { name, version, bytes };

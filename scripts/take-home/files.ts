@@ -4,27 +4,28 @@ import { archiveFile, programFile, programsTakenHome } from "@receipts/formats/s
 import { unpackTar } from "modern-tar";
 import type { Rerun } from "receipts/runs/index.ts";
 import { sha256 } from "receipts/runs/index.ts";
-import { programPackage } from "../pack/program-package.ts";
+import type { NpmPackage } from "../pack/npm-package.ts";
 import { digestOfFiles, type ProgramBuild } from "./program-build.ts";
 import { rerunProgram, runArchive } from "./run-archive.ts";
 
 /**
- * Returns the downloads by their names on the site: both programs, and for each of their runs an archive that
- * repeats it. The same sources give the same bytes.
+ * Returns the downloads by their names on the site: the packages, and for each run of yichus or evenly an archive
+ * that repeats it. The same sources give the same bytes.
  */
-export async function takeHomeFiles({
-  executions,
-  unavailable,
-  after,
-}: Pick<Rerun, "executions" | "unavailable"> & {
-  readonly after: Manifest;
-}): Promise<ReadonlyMap<string, Buffer>> {
+export async function takeHomeFiles(
+  {
+    executions,
+    unavailable,
+    after,
+  }: Pick<Rerun, "executions" | "unavailable"> & { readonly after: Manifest },
+  packages: readonly NpmPackage[],
+): Promise<ReadonlyMap<string, Buffer>> {
   const files = new Map<string, Buffer>();
   const builds = new Map<string, ProgramBuild>();
-  for (const program of programsTakenHome) {
-    const { version, bytes } = await programPackage(program);
-    builds.set(program, await buildOf(version, bytes));
-    files.set(programFile(program, version), bytes);
+  for (const { name, version, bytes } of packages) {
+    files.set(programFile(name, version), bytes);
+    if (programsTakenHome.some((it) => it === name))
+      builds.set(name, await buildOf(version, bytes));
   }
   const rerun = await rerunProgram();
   for (const run of after.runs) {

@@ -4,6 +4,8 @@ import { pathOfFile } from "./paths.ts";
 export type Destinations = {
   /** Returns the URL of a page from its path without the language. */
   readonly page: (path: string) => string;
+  /** Returns the URL of a published file. Generated pages link to the JSON Schemas. */
+  readonly published: (file: string) => string;
   /** The repository's URL, if it is known. */
   readonly repository: string | undefined;
 };
@@ -14,7 +16,7 @@ export type Destinations = {
  */
 export function withSiteLinks(
   source: { readonly file: string; readonly text: string; readonly links: readonly Link[] },
-  { page, repository }: Destinations,
+  destinations: Destinations,
 ): string {
   const edits = source.links.flatMap(({ kind, url, label, start, end }) => {
     const target = url.startsWith("#") ? undefined : linkTarget(source.file, url);
@@ -23,24 +25,34 @@ export function withSiteLinks(
       throw new Error(`${source.file}: the site can show ${url} only as an inline link.`);
     }
     const fragment = target.anchor === "" ? "" : `#${encodeURI(target.anchor)}`;
-    const path = pathOfFile(target.file);
-    const file = repository === undefined ? undefined : fileUrl(repository, target.file);
-    const address = path === undefined ? file : page(path);
+    const address = addressOf(target.file, destinations);
     const text = address === undefined ? label : `[${label}](${address}${fragment})`;
     return [{ start, end, text }];
   });
   return applyEdits(source.text, edits);
 }
 
+function addressOf(
+  file: string,
+  { page, published, repository }: Destinations,
+): string | undefined {
+  const path = pathOfFile(file);
+  if (path !== undefined) return page(path);
+  if (file.startsWith("schemas/")) return published(file);
+  return repository === undefined ? undefined : fileUrl(repository, file);
+}
+
 /**
- * Replaces each `./NAME.tgz` that the site publishes as `programs/NAME.tgz` with its URL, so that an install
- * command works without a clone. `programs` holds the URLs.
+ * Prefixes each `npm install ./NAME.tgz` line with the download of that archive, so that it works without a clone.
+ * `programs` holds the URLs of the published archives. npm could fetch them itself, but version 12 refuses URLs by
+ * default, and a lock file would stop matching when the next deploy replaces the archive.
  */
-export function withPublishedPackages(text: string, programs: readonly string[]): string {
-  return text.replaceAll(
-    /(?<=npm install .*)(?<= )\.(\/[\w.-]+\.tgz)/g,
-    (local, name: string) => programs.find((url) => url.endsWith(name)) ?? local,
-  );
+export function withDownloads(text: string, programs: readonly string[]): string {
+  return text.replaceAll(/^npm install .*/gm, (line) => {
+    const words = line.split(" ");
+    const urls = programs.filter((url) => words.includes(url.replace(/^.*\//, "./")));
+    return urls.length === 0 ? line : `curl -fL -O ${urls.join(" -O ")} && ${line}`;
+  });
 }
 
 /** Returns the URL for editing a file. GitHub's editor needs a branch; without one, the file's page is linked. */

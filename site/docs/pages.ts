@@ -8,7 +8,7 @@ import { repositoryText } from "../data/repository.ts";
 import { repositoryAddress } from "../data/repository-address.ts";
 import type { Language } from "../i18n/language.ts";
 import { fileLink } from "../i18n/links.ts";
-import { withPublishedPackages, withSiteLinks } from "./links.ts";
+import { type Destinations, withDownloads, withSiteLinks } from "./links.ts";
 import {
   indexFile,
   originalOf,
@@ -54,14 +54,14 @@ export function docsSidebar(language: Language): readonly SidebarSection[] {
 /** Renders a page. Its links are relative, so an untranslated page is rendered once for both languages. */
 export async function renderedPage(page: DocsPage): Promise<Rendered> {
   const relative = (path: string) => `${posix.relative(page.path, path) || "."}/`;
-  const rendered = await render(markdownWith(page, relative));
+  const rendered = await render(markdownWith(page, { page: relative, published: fileLink }));
   if (page.language === "en") return rendered;
   return { ...rendered, html: withOriginalAnchors(rendered, page) };
 }
 
 /** Returns a page's Markdown twin, whose links lead to the other twins. */
 export function twinOf(page: DocsPage): string {
-  return markdownWith(page, twinUrls(page.language));
+  return markdownWith(page, { page: twinUrls(page.language), published: absolute });
 }
 
 /** Returns a function from a page's path to the absolute URL of its twin, which is English if it is untranslated. */
@@ -70,12 +70,12 @@ export function twinUrls(language: Language): (path: string) => string {
   return (path) => absolute(twinFile(written.get(path) ?? language, path));
 }
 
-function markdownWith({ file, text }: DocsPage, page: (path: string) => string): string {
+function markdownWith({ file, text }: DocsPage, urls: Omit<Destinations, "repository">): string {
   const { links } = outline(text);
-  const linked = withSiteLinks({ file, text, links }, { page, repository: repositoryAddress() });
+  const linked = withSiteLinks({ file, text, links }, { ...urls, repository: repositoryAddress() });
   const downloads = Object.keys(JSON.parse(repositoryText("build/deploy/take-home.json") ?? "{}"));
   const programs = downloads.filter((name) => name.startsWith("programs/"));
-  return withPublishedPackages(linked, programs.map(absolute));
+  return withDownloads(linked, programs.map(absolute));
 }
 
 /** Gives each heading of a translation the anchor of its original too, because untranslated pages link to those. */

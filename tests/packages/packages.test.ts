@@ -1,13 +1,11 @@
 import { execFileSync, spawnSync } from "node:child_process";
 import {
   existsSync,
-  mkdirSync,
   mkdtempSync,
   readdirSync,
   readFileSync,
   realpathSync,
   rmSync,
-  symlinkSync,
   writeFileSync,
 } from "node:fs";
 import { tmpdir } from "node:os";
@@ -51,10 +49,13 @@ function nodes(): readonly string[] {
 describe.each(programs)("%s, installed from its package into an empty folder", (program) => {
   const home = () => path.join(folder, "node_modules", program);
 
-  test("does what its README shows", () => {
-    const readme = readFileSync(path.join(home(), "README.md"), "utf8");
-    // The block that uses the package's own example. Others may write to the user's data directory.
-    const script = /```sh\n(cd node_modules\/[\s\S]*?)```/.exec(readme)?.[1] ?? "exit 9";
+  test("prints the same output for its example on every installed Node", () => {
+    const commands = {
+      yichus:
+        "admit ledger.bosatsu ledger.spec.bosatsu ledger_handlers.bosatsu --batch batch-sample.json --explain",
+      evenly: "settle-up --events events.json",
+    };
+    const script = `cd node_modules/${program}/example && npx --no -- ${program} ${commands[program]}`;
     const said = nodes().map((node) => {
       const { status, stdout, stderr } = spawnSync("sh", ["-e", "-c", script], {
         cwd: folder,
@@ -151,32 +152,6 @@ test("the first program of the README of yichus passes its tests, in the style o
   expect(said("fmt", "--check").status).toBe(0);
 });
 
-test("the race of the README of yichus is found in a shop, and gone with the lock", () => {
-  const shop = path.join(folder, "shop");
-  mkdirSync(path.join(shop, "node_modules"), { recursive: true });
-  symlinkSync(path.join(folder, "node_modules/yichus"), path.join(shop, "node_modules/yichus"));
-  symlinkSync(path.resolve("node_modules/pg"), path.join(shop, "node_modules/pg"));
-  writeFileSync(path.join(shop, "package.json"), '{ "type": "module" }\n');
-  const readme = readFileSync(path.join(folder, "node_modules/yichus/README.md"), "utf8");
-  const [, race = ""] = /```ts\n([^`]*from "yichus\/race"[\s\S]*?)```/.exec(readme) ?? [];
-  writeFileSync(path.join(shop, "buy-ticket.test.ts"), race);
-  const tested = (lock: string) => {
-    writeFileSync(path.join(shop, "buy-ticket.ts"), buyTicket(lock));
-    const { status, stdout } = spawnSync(process.execPath, ["--test"], {
-      cwd: shop,
-      encoding: "utf8",
-      // Else it takes itself for a part of this run.
-      env: { ...process.env, NODE_TEST_CONTEXT: undefined },
-    });
-    return { status, stdout };
-  };
-  expect(tested("")).toEqual({
-    status: 1,
-    stdout: expect.stringContaining("22 of 24 interleavings of ana and ben fail at read committed"),
-  });
-  expect(tested("for update")).toMatchObject({ status: 0 });
-});
-
 test("yichus/race finds a race where ES modules cannot be loaded, as in Jest", () => {
   const script = `require("yichus/race").expectNoRace({
     schema: "create table seats (who text)",
@@ -235,24 +210,3 @@ describe("the repository fields of a package", () => {
     expect(fieldsWith("")).toEqual({});
   });
 });
-
-/** As a shop would write it. */
-const buyTicket = (lock: string) => `import type { Pool } from "pg";
-
-export async function buyTicket(pool: Pool, buyer: string) {
-  const client = await pool.connect();
-  try {
-    await client.query("begin");
-    const { rows } = await client.query("select stock from products where id = 1 ${lock}");
-    if (rows[0].stock < 1) throw new Error("sold out");
-    await client.query("update products set stock = $1 where id = 1", [rows[0].stock - 1]);
-    await client.query("insert into orders values ($1)", [buyer]);
-    await client.query("commit");
-  } catch (error) {
-    await client.query("rollback");
-    throw error;
-  } finally {
-    client.release();
-  }
-}
-`;

@@ -7,7 +7,12 @@ export const programsTakenHome = ["yichus", "evenly"] as const;
 
 /** Returns the path of a program's package, relative to the site's base. */
 export function programFile(program: string, version: string): string {
-  return `programs/${program}-${version}.tgz`;
+  return `programs/${packageFile(program, version)}`;
+}
+
+/** Returns the name that `npm pack` gives a package's archive. */
+export function packageFile(name: string, version: string): string {
+  return `${name.replace(/^@(.+)\//, "$1-")}-${version}.tgz`;
 }
 
 /** Finds a program's version in the names of the site's files. */

@@ -1,0 +1,71 @@
+import ts from "typescript";
+import { blocksOf, codeBlock, pageOf } from "./markdown.ts";
+
+type Declaration = {
+  readonly name: string;
+  readonly isType: boolean;
+  readonly code: string;
+  readonly comment: string;
+};
+
+/** Returns the API reference of a module from its self-contained declaration file: values first, then types. */
+export function apiReference(module: string, declarations: string): string {
+  const source = ts.createSourceFile("module.d.ts", declarations, ts.ScriptTarget.Latest, true);
+  // Overloads, and a value and a type of one name, share an entry.
+  const entries = [...Map.groupBy(source.statements.flatMap(declarationOf), ({ name }) => name)];
+  const sections = [
+    {
+      title: "Functions and values",
+      its: entries.filter(([, all]) => all.some((it) => !it.isType)),
+    },
+    { title: "Types", its: entries.filter(([, all]) => all.every((it) => it.isType)) },
+  ];
+  const blocks = sections.flatMap(({ title, its }) =>
+    its.length === 0 ? [] : [`## ${title}`, ...its.flatMap(([name, all]) => entryOf(name, all))],
+  );
+  const opening = `This page lists the exports of the \`${module}\` module, and the types that they refer to.`;
+  return pageOf(`${module} API reference`, [opening, ...blocks]);
+}
+
+function entryOf(name: string, declarations: readonly Declaration[]): readonly string[] {
+  const comments = new Set(declarations.map(({ comment }) => comment));
+  return [
+    `### \`${name}\``,
+    codeBlock("ts", declarations.map(({ code }) => code).join("\n")),
+    ...[...comments].flatMap((comment) => blocksOf(comment, () => "ts")),
+  ];
+}
+
+function declarationOf(statement: ts.Statement): readonly Declaration[] {
+  if (ts.isImportDeclaration(statement)) return [];
+  const comment = commentOf(statement);
+  if (ts.isExportDeclaration(statement)) {
+    const { exportClause } = statement;
+    const renamed = exportClause !== undefined && ts.isNamedExports(exportClause);
+    return (renamed ? exportClause.elements : []).map((element) => ({
+      name: element.name.text,
+      isType: statement.isTypeOnly || element.isTypeOnly,
+      code: `export { ${element.getText()} };`,
+      comment: commentOf(element) || comment,
+    }));
+  }
+  const named = ts.isVariableStatement(statement)
+    ? statement.declarationList.declarations[0]
+    : statement;
+  const name = named?.getChildren().find(ts.isIdentifier)?.text;
+  if (name === undefined) throw new Error(`This declaration has no name: ${statement.getText()}`);
+  const isType = ts.isTypeAliasDeclaration(statement) || ts.isInterfaceDeclaration(statement);
+  const code = statement
+    .getText()
+    .replace(/^(export )?declare /, "$1")
+    .replaceAll("\t", "  ");
+  return [{ name, isType, code, comment }];
+}
+
+function commentOf(node: ts.Node): string {
+  const comment = node.getChildren().findLast(ts.isJSDoc)?.getText() ?? "";
+  return comment
+    .replaceAll(/^\/\*\*\s*(?:\* )?|\s*\*\/$|^[ \t]*\* ?/gm, "")
+    .replaceAll(/^@deprecated /gm, "\nDeprecated. ")
+    .replaceAll(/\s*@alias\b/g, "");
+}

@@ -1,0 +1,96 @@
+import { manualOf } from "@receipts/command-line/manual.ts";
+import { command } from "@receipts/command-line/table.ts";
+import { byName, schemaTexts } from "@receipts/formats/json/published-schema.ts";
+import { expect, test } from "vitest";
+import * as z from "zod";
+import { apiReference } from "./api.ts";
+import { commandReference } from "./commands.ts";
+import { formatReference } from "./formats.ts";
+
+test("the command reference has each command with its options and notes, and keeps markup as text", () => {
+  const greet = command({
+    name: "greet",
+    about: "greet <somebody>",
+    notes: "Without --times it greets\nonce:\n  tool greet \\\n    Ann\n.Done",
+    operands: { who: { about: "a name, or *" } },
+    flags: { times: { takes: "n", about: "one | two", otherwise: 1 } },
+    run: () => 0,
+  });
+  const manual = manualOf({ name: "tool", version: "1", about: "Greets.", commands: [greet] });
+  const page = commandReference("tool", manual);
+  expect(page).toContain("\n\nGreets.\n\n");
+  expect(page.slice(page.indexOf("## "))).toBe(
+    [
+      "## tool greet",
+      "```text\ntool greet <who>\n```",
+      "Greet \\<somebody\\>.",
+      "| Argument or option | Description |\n| --- | --- |\n| `who` | a name, or \\* |\n| `--times <n>` | one \\| two (default: 1) |",
+      "Without `--times` it greets once:",
+      "```sh\ntool greet \\\n  Ann\n```",
+      ".Done\n",
+    ].join("\n\n"),
+  );
+});
+
+test("the command reference rejects a man page request that it cannot convert", () => {
+  expect(() => commandReference("tool", ".IP x\n")).toThrow("unknown request .IP");
+});
+
+test("the API reference lists values before types, with comments, examples and aliases", () => {
+  const declarations = `import { Pool } from "pg";
+type Options = {\n\t/** The pool. */\n\tpool: Pool;\n};
+/**
+ * Opens it.
+ *
+ *     await open({ pool });
+ */
+export declare function open(options: Options): void;
+/** @deprecated Use \`open\`. */
+export declare const start: typeof open;
+export { open as begin };
+export {};`;
+  const page = apiReference("tool", declarations);
+  expect(page.slice(page.indexOf("## "))).toBe(
+    [
+      "## Functions and values",
+      "### `open`",
+      "```ts\nexport function open(options: Options): void;\n```",
+      "Opens it.",
+      "```ts\nawait open({ pool });\n```",
+      "### `start`",
+      "```ts\nexport const start: typeof open;\n```",
+      "Deprecated. Use `open`.",
+      "### `begin`",
+      "```ts\nexport { open as begin };\n```",
+      "## Types",
+      "### `Options`",
+      "```ts\ntype Options = {\n  /** The pool. */\n  pool: Pool;\n};\n```\n",
+    ].join("\n\n"),
+  );
+});
+
+test("the format reference shows optional fields, unions, arrays and maps of one program", () => {
+  const own = z.object({
+    schema: z.literal("tool.list/1"),
+    note: z.string().nullable().optional(),
+    kinds: z.array(z.enum(["a", "b"])),
+    pair: z.tuple([z.int(), z.boolean()]),
+    byName: z.record(z.string(), z.object({ count: z.int() })),
+  });
+  const other = z.object({ schema: z.literal("other.list/1") });
+  const page = formatReference("tool", schemaTexts(byName([own, other])));
+  expect(page.slice(page.indexOf("## "))).toBe(`## \`tool.list/1\`
+
+[JSON Schema](/schemas/tool.list-1.json)
+
+\`\`\`text
+{
+  schema: "tool.list/1"
+  note?: string | null
+  kinds: ("a" | "b")[]
+  pair: [integer, boolean]
+  byName: { [key]: { count: integer } }
+}
+\`\`\`
+`);
+});

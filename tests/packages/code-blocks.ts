@@ -1,0 +1,31 @@
+/** A fenced code block of a Markdown page. */
+export type CodeBlock = {
+  readonly language: string;
+  /** The words after the language, such as `exit=1` or `from="Error: "`. A bare word has an empty value. */
+  readonly attributes: ReadonlyMap<string, string>;
+  /** The first line, with its backticks. */
+  readonly fence: string;
+  readonly text: string;
+};
+
+const fenced = /^(```.*)\n((?:.*\n)*?)```$/gm;
+
+export function codeBlocksOf(markdown: string): readonly CodeBlock[] {
+  return [...markdown.matchAll(fenced)].map(([, fence = "", text = ""]) => {
+    const [first, ...rest] = fence.slice(3).matchAll(/(\w+)(?:="([^"]*)"|=(\S+))?/g);
+    const attributes = rest.map(
+      ([, name = "", quoted, bare]) => [name, quoted ?? bare ?? ""] as const,
+    );
+    return { language: first?.[1] ?? "", attributes: new Map(attributes), fence, text };
+  });
+}
+
+/** Replaces the code blocks of a page, in order. Throws if their number differs. */
+export function withCodeBlocks(markdown: string, blocks: readonly CodeBlock[]): string {
+  const count = codeBlocksOf(markdown).length;
+  if (count !== blocks.length) {
+    throw new Error(`The page has ${count} code blocks, but its original has ${blocks.length}.`);
+  }
+  const rest = blocks.map(({ fence, text }) => `${fence}\n${text}\`\`\``);
+  return markdown.replaceAll(fenced, () => rest.shift() ?? "");
+}

@@ -1,0 +1,68 @@
+import { spawnSync } from "node:child_process";
+import { readFileSync, writeFileSync } from "node:fs";
+import path from "node:path";
+import type { CodeBlock } from "./code-blocks.ts";
+
+type Shell = { readonly directory: string; readonly environment: NodeJS.ProcessEnv };
+
+/**
+ * Follows the code blocks of a guide as a reader would, and returns them with each output block holding what was
+ * really printed. CONTRIBUTING.md describes the kinds of block. Throws on any other kind, so that none goes untested.
+ */
+export function followGuide(blocks: readonly CodeBlock[], shell: Shell): readonly CodeBlock[] {
+  let { directory } = shell;
+  let printed = "";
+  return blocks.map((block) => {
+    const file = block.attributes.get("file");
+    if (block.attributes.has("output")) return { ...block, text: excerpt(printed, block) };
+    if (file !== undefined) save(path.join(directory, file), block);
+    else if (block.language === "sh")
+      ({ directory, printed } = run(block, { ...shell, directory }));
+    else throw new Error(`${block.fence}: a block must be sh, or have "file=NAME" or "output".`);
+    return block;
+  });
+}
+
+function run({ text, attributes }: CodeBlock, { directory, environment }: Shell) {
+  // The shell reports its last directory on stderr, which the commands themselves do not use.
+  const script = `exec 3>&2 2>&1; trap 'pwd >&3' EXIT\n${text}`;
+  const options = { cwd: directory, env: environment, encoding: "utf8" } as const;
+  const { status, stdout, stderr } = spawnSync("sh", ["-e", "-c", script], options);
+  const expected = Number(attributes.get("exit") ?? 0);
+  if (status !== expected) {
+    throw new Error(`${text}exited with code ${status} instead of ${expected}:\n${stdout}`);
+  }
+  return { directory: stderr.trimEnd(), printed: stdout };
+}
+
+function save(file: string, { language, text }: CodeBlock): void {
+  writeFileSync(file, language === "diff" ? patched(readFileSync(file, "utf8"), text) : text);
+}
+
+function patched(original: string, diff: string): string {
+  const side = (other: string) =>
+    diff.replaceAll(new RegExp(`^\\${other}.*\n`, "gm"), "").replaceAll(/^./gm, "");
+  const parts = original.split(side("+"));
+  if (parts.length !== 2) throw new Error(`This diff must match exactly one place:\n${diff}`);
+  return parts.join(side("-"));
+}
+
+/** Returns the lines that a block selects with `from` and `through`, without their common indentation. */
+function excerpt(printed: string, { attributes, fence }: CodeBlock): string {
+  const lines = printed.split("\n").map((line) => line.trimEnd());
+  const find = (name: string, start: number) => {
+    const text = attributes.get(name);
+    if (text === undefined) return undefined;
+    const found = lines.findIndex((line, at) => at >= start && line.includes(text));
+    if (found < 0)
+      throw new Error(`${fence}: no line of the output contains "${text}":\n${printed}`);
+    return found;
+  };
+  const first = find("from", 0) ?? 0;
+  const end = (find("through", first) ?? lines.length) + 1;
+  const chosen = lines.slice(first, end);
+  const margin = Math.min(...chosen.filter(Boolean).map((line) => line.search(/\S/)));
+  const text = chosen.map((line) => line.slice(margin)).join("\n");
+  if (text.trim() === "") throw new Error(`${fence}: the command printed nothing.`);
+  return `${text.trimEnd()}\n`;
+}
