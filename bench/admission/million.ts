@@ -41,10 +41,10 @@ export const millionPart: Part = {
     },
     {
       id: "admission/million-memory",
-      title: { en: "the most memory that it takes", ja: "その最大メモリ" },
+      title: { en: "peak memory for a million transfers", ja: "その最大メモリ" },
       unit: "MB",
       better: "less",
-      reference: { en: "the batch's text", ja: "バッチのテキスト" },
+      reference: { en: "size of the batch file", ja: "バッチのテキスト" },
       target: { of: "value", limit: 3000 },
     },
   ],

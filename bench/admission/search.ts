@@ -8,7 +8,7 @@ import { ordersByHand } from "./table-by-hand.ts";
 const sizes = [10, 12, 14, 16, 18, 20];
 
 const byHand = {
-  en: "counting orders over typed arrays, by hand",
+  en: "a specialized counting loop over typed arrays",
   ja: "型付き配列で順序を数える手書きコード",
 };
 
@@ -19,7 +19,7 @@ export const searchPart: Part = {
     {
       id: "admission/component-table",
       title: {
-        en: "searching 20 operations with classified effects, orders counted",
+        en: "witness search over 20 operations, counting safe orders",
         ja: "効果の分かっている 20 件の操作の探索（順序も数える）",
       },
       unit: "ms",
@@ -31,10 +31,10 @@ export const searchPart: Part = {
   curves: [
     {
       id: "admission/component-size",
-      title: { en: "Searching a component", ja: "成分の探索" },
+      title: { en: "Witness search", ja: "成分の探索" },
       along: { en: "operations in the component", ja: "成分の操作の数" },
       unit: "ms",
-      series: [{ en: "the search", ja: "探索" }, byHand],
+      series: [{ en: "yichus", ja: "探索" }, byHand],
     },
   ],
   measure(rounds): Found {

@@ -26,7 +26,7 @@ export const exploringPart: Part = {
     {
       id: "interleaving/outbox-five",
       title: {
-        en: "an outbox with 5 writers and a relay",
+        en: "`yichus interleave`: an outbox with 5 writers and a relay",
         ja: "書き手 5 件とリレーのアウトボックス",
       },
       ...besideSpin,
@@ -35,7 +35,7 @@ export const exploringPart: Part = {
     {
       id: "interleaving/outbox-six",
       title: {
-        en: "an outbox with 6 writers and a relay",
+        en: "`yichus interleave`: an outbox with 6 writers and a relay",
         ja: "書き手 6 件とリレーのアウトボックス",
       },
       ...besideSpin,
@@ -44,7 +44,7 @@ export const exploringPart: Part = {
     {
       id: "interleaving/seven-different",
       title: {
-        en: "7 operations of 3 steps, all different",
+        en: "`yichus interleave`: 7 distinct operations of 3 steps",
         ja: "3 ステップの操作 7 件（すべて違う）",
       },
       ...besideSpin,
@@ -56,7 +56,7 @@ export const exploringPart: Part = {
       id: "interleaving/operations",
       title: { en: "Exploring interleavings", ja: "インターリービングの探索" },
       along: {
-        en: "operations of 3 steps, all different",
+        en: "distinct operations of 3 steps",
         ja: "3 ステップの操作の数（すべて違う）",
       },
       unit: "ms",

@@ -9,7 +9,7 @@ import { inTurnsByClock } from "../harness/timing.ts";
 const demos = new URL("../../content/demos/race/", import.meta.url);
 const demo = (name: string) => readFileSync(new URL(`${name}.sql`, demos), "utf8");
 
-const each = { en: "running each order", ja: "すべての順序を実行" };
+const each = { en: "running every interleaving", ja: "すべての順序を実行" };
 
 /** Returns a race of these buyers for the last ticket. */
 const buyers = (names: readonly string[]) => `
@@ -38,7 +38,10 @@ export const racingPart: Part = {
   figures: [
     {
       id: "interleaving/race-outbox",
-      title: { en: "three transactions, 420 orders", ja: "トランザクション三つ、420 通りの順序" },
+      title: {
+        en: "`yichus race`: three transactions, 420 interleavings",
+        ja: "トランザクション三つ、420 通りの順序",
+      },
       unit: "ms",
       better: "less",
       reference: each,
@@ -46,7 +49,10 @@ export const racingPart: Part = {
     },
     {
       id: "interleaving/race-three",
-      title: { en: "three transactions of 5 statements", ja: "5 文のトランザクション三つ" },
+      title: {
+        en: "`yichus race`: three transactions of 5 statements",
+        ja: "5 文のトランザクション三つ",
+      },
       unit: "ms",
       better: "less",
       reference: { en: "two such transactions", ja: "同じトランザクション二つ" },

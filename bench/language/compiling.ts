@@ -11,10 +11,10 @@ export const compilingPart: Part = {
   figures: [
     {
       id: "language/long-package",
-      title: { en: "checking a package of 5,000 lines", ja: "5,000 行のパッケージの検査" },
+      title: { en: "type-checking a 5,000-line package", ja: "5,000 行のパッケージの検査" },
       unit: "s",
       better: "less",
-      reference: { en: "four packages of 1,250 lines", ja: "1,250 行のパッケージ四つ" },
+      reference: { en: "four 1,250-line packages", ja: "1,250 行のパッケージ四つ" },
       target: { of: "value", limit: 2 },
     },
   ],

@@ -33,13 +33,13 @@ export const runningPart: Part = {
     {
       id: "language/programs",
       title: {
-        en: "six programs (recursion, sorting, tables, texts), geometric mean",
+        en: "six Bosatsu programs (recursion, sorting, maps, strings), geometric mean",
         ja: "六つのプログラム（再帰、整列、表、文字列）の幾何平均",
       },
       unit: "ms",
       better: "less",
       reference: {
-        en: "the same in TypeScript, by hand",
+        en: "the same programs in TypeScript",
         ja: "同じものを TypeScript で手書き",
       },
       target: { of: "ratio", limit: 6 },

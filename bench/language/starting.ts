@@ -16,7 +16,7 @@ export const startingPart: Part = {
     {
       id: "language/cold-start",
       title: {
-        en: "`yichus admit` of the sample, processor time",
+        en: "`yichus admit` on the sample batch, CPU time",
         ja: "サンプルの `yichus admit`（CPU 時間）",
       },
       ...besideNode,
@@ -40,7 +40,7 @@ export const checkoutPart: Part = {
     {
       id: "language/checkout-start",
       title: {
-        en: "`yichus --help` through npx in a checkout, processor time with npm's",
+        en: "`yichus --help` through npx in a checkout, CPU time including npm",
         ja: "チェックアウトでの npx 経由の `yichus --help`（npm を含む CPU 時間）",
       },
       ...besideNode,

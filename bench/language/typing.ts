@@ -24,12 +24,12 @@ export const typingPart: Part = {
     {
       id: "language/mistake-shown",
       title: {
-        en: "from the last key to the mistake in an editor",
+        en: "editor latency from keystroke to diagnostic",
         ja: "最後のキー入力からエディターに間違いが出るまで",
       },
       unit: "ms",
       better: "less",
-      reference: { en: "`yichus check` of the same files", ja: "同じファイルの `yichus check`" },
+      reference: { en: "`yichus check` on the same files", ja: "同じファイルの `yichus check`" },
       target: { of: "value", limit: 100 },
     },
   ],

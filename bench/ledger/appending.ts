@@ -28,7 +28,7 @@ export const appendingPart: Part = {
         title: titleOf(clients),
         ...common,
         reference: {
-          en: "one call of pgledger's transfer function, among 50 accounts",
+          en: "pgledger's transfer function, over 50 accounts",
           ja: "pgledger の振替関数の呼び出し 1 回（50 口座）",
         },
         target: { of: "ratio", limit: 1.3 },
@@ -37,11 +37,11 @@ export const appendingPart: Part = {
     {
       id: "ledger/append-batch",
       title: {
-        en: "appending journals 100 at a time, 1 client",
+        en: "appending journals in batches of 100, 1 client",
         ja: "仕訳 100 件ずつの追記（クライアント 1）",
       },
       ...common,
-      reference: { en: "one at a time", ja: "一件ずつ" },
+      reference: { en: "appending one journal at a time", ja: "一件ずつ" },
       target: { of: "ratio", limit: 8 },
     },
   ],
@@ -50,7 +50,7 @@ export const appendingPart: Part = {
 
 function titleOf(clients: number): FigurePlan["title"] {
   return {
-    en: `appending journals, ${clients} client${clients === 1 ? "" : "s"}`,
+    en: `evenly: appending journals, ${clients} client${clients === 1 ? "" : "s"}`,
     ja: `仕訳の追記（クライアント ${clients}）`,
   };
 }

@@ -89,23 +89,23 @@ const audits: readonly (FigurePlan["title"] & { name: Exclude<Work, "scan">; mos
   {
     name: "sums",
     most: 8,
-    en: "verifying the four fields, 3 million postings",
-    ja: "四項目の検証（転記 300 万件）",
+    en: "the four main verification checks, 3 million postings",
+    ja: "四項目の検証（明細 300 万件）",
   },
   {
     name: "whole",
-    en: "verifying with the invariants behind them",
+    en: "full verification, including the structural checks",
     ja: "その裏の不変条件も含む検証",
   },
   {
     name: "rebuild",
     most: 8,
-    en: "rebuilding all balances, none of them wrong",
+    en: "rebuilding all balances, with no drift",
     ja: "すべての残高の再構築（誤りなし）",
   },
 ];
 
-const scanning = { en: "adding up one column of the postings", ja: "転記の一列の合計" };
+const scanning = { en: "summing one column of the postings table", ja: "明細の一列の合計" };
 
 /** Verifying and rebuilding as the ledger grows. */
 export const auditingPart: Part = {
@@ -126,20 +126,20 @@ export const auditingPart: Part = {
     {
       id: "ledger/memory-client",
       title: {
-        en: "the most memory of a verification, client",
+        en: "peak client memory during verification",
         ja: "検証の最大メモリ（クライアント）",
       },
       unit: "MB",
       better: "less",
-      reference: { en: "with a tenth of the postings", ja: "転記が十分の一のとき" },
+      reference: { en: "with a tenth of the postings", ja: "明細が十分の一のとき" },
       target: { of: "ratio", limit: 1.5 },
     },
   ],
   curves: [
     {
       id: "ledger/postings",
-      title: { en: "Auditing a ledger", ja: "帳簿の監査" },
-      along: { en: "postings", ja: "転記の件数" },
+      title: { en: "Verifying a ledger", ja: "台帳の検証" },
+      along: { en: "postings", ja: "明細の件数" },
       unit: "s",
       series: [{ en: "verify", ja: "検証" }, { en: "rebuild", ja: "再構築" }, scanning],
     },

@@ -20,7 +20,7 @@ const common = {
   unit: "per second",
   better: "more",
   reference: {
-    en: "appending as many journals 100 at a time, through the library",
+    en: "appending the same number of journals through the library, in batches of 100",
     ja: "同じ数の仕訳をライブラリで 100 件ずつ追記",
   },
   target: { of: "ratio", limit: 0.5 },
@@ -35,7 +35,7 @@ export const handingPart: Part = {
     {
       id: "ledger/apply-command",
       title: {
-        en: "`evenly apply` of 20,000 expenses, with the start of the program",
+        en: "`evenly apply` on 20,000 expenses, including startup",
         ja: "支出 20,000 件の `evenly apply`（プログラムの起動を含む）",
       },
       ...common,
@@ -43,7 +43,7 @@ export const handingPart: Part = {
     {
       id: "ledger/relay-command",
       title: {
-        en: "`evenly relay` of 20,000 expenses, with the start of the program",
+        en: "`evenly relay` on 20,000 expenses, including startup",
         ja: "支出 20,000 件の `evenly relay`（プログラムの起動を含む）",
       },
       ...common,

@@ -16,13 +16,13 @@ export const relayingPart: Part = {
     {
       id: "ledger/relay",
       title: {
-        en: "relaying events 1,000 at a time to a consumer that does nothing",
+        en: "relaying events to a no-op consumer, in batches of 1,000",
         ja: "何もしない消費者への中継（1,000 件ずつ）",
       },
       unit: "per second",
       better: "more",
       reference: {
-        en: "reading the same rows 1,000 at a time",
+        en: "reading the same rows in batches of 1,000",
         ja: "同じ行を 1,000 件ずつ読むだけ",
       },
       target: { of: "value", limit: 75_000 },

@@ -17,7 +17,7 @@ export const overheadPart: Part = {
     {
       id: "manifest/overhead",
       title: {
-        en: "a row, executed and judged",
+        en: "executing and comparing one run",
         ja: "行の実行と判定",
       },
       unit: "ms",
@@ -45,13 +45,13 @@ export const passesPart: Part = {
     {
       id: "manifest/all-once",
       title: {
-        en: "`npm run rerun`: every row once, processor time",
+        en: "`npm run rerun` on the whole manifest, CPU time",
         ja: "`npm run rerun`：全行を一度（CPU 時間）",
       },
       unit: "s",
       better: "less",
       reference: {
-        en: "as many Nodes that do nothing, started one after the other",
+        en: "the same number of empty Node processes, run in sequence",
         ja: "何もしない Node を同じ数だけ順に起動",
       },
       target: { of: "value", limit: 85 },

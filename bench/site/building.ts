@@ -10,7 +10,7 @@ const builds = [
   {
     id: "site/build",
     title: {
-      en: "`npm run build` in a new checkout",
+      en: "`npm run build` in a fresh checkout",
       ja: "`npm run build`（新しいチェックアウト）",
     },
     limit: 40,
@@ -22,14 +22,14 @@ const builds = [
   },
   {
     id: "site/build-text",
-    title: { en: "`npm run build` after a change of text", ja: "`npm run build`（文章の変更後）" },
+    title: { en: "`npm run build` after a prose edit", ja: "`npm run build`（文章の変更後）" },
     limit: 25,
     prepare: ({ folder }: Copy) =>
       appendFileSync(path.join(folder, "content/posts/en/why-the-watermark.mdx"), "\nMore.\n"),
   },
   {
     id: "site/build-again",
-    title: { en: "`npm run build` without a change", ja: "`npm run build`（変更なし）" },
+    title: { en: "`npm run build` with no changes", ja: "`npm run build`（変更なし）" },
     limit: 15,
     prepare: () => {},
   },

@@ -15,13 +15,13 @@ export const openingPart: Part = {
     {
       id: "site/live-ledger",
       title: {
-        en: "the live ledger, from the press to its first answer",
+        en: "live ledger startup, from click to first response",
         ja: "実演台帳：ボタンを押してから最初の答えまで",
       },
       unit: "ms",
       better: "less",
       reference: {
-        en: "making and starting a PostgreSQL server",
+        en: "initializing and starting a PostgreSQL server",
         ja: "PostgreSQL サーバーの作成と起動",
       },
       target: { of: "value", limit: 2500 },

@@ -16,12 +16,12 @@ export const usingPart: Part = {
     {
       id: "site/press",
       title: {
-        en: "deciding the sample in the page, once loaded",
+        en: "deciding the sample batch in the browser, warm",
         ja: "ページでのサンプルの判定（読み込み後）",
       },
       unit: "ms",
       better: "less",
-      reference: { en: "the first press, which loads", ja: "読み込みを伴う最初の一押し" },
+      reference: { en: "the first click, including loading", ja: "読み込みを伴う最初の一押し" },
       target: { of: "value", limit: 50 },
     },
   ],

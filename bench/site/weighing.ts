@@ -14,13 +14,13 @@ const weights: readonly Weight[] = [
   {
     id: "site/weight-reading",
     kilobytesMost: 60,
-    en: "the heaviest page with its styles",
+    en: "heaviest page, HTML and CSS",
     ja: "最も重いページとスタイル",
   },
   {
     id: "site/weight-scripts",
     kilobytesMost: 25,
-    en: "the most script before anybody presses anything",
+    en: "most JavaScript loaded before any interaction",
     ja: "操作前に読み込む最大のスクリプト",
   },
 ];
@@ -32,10 +32,10 @@ export const weighingPart: Part = {
   roundsMax: 1,
   figures: weights.map(({ id, en, ja, kilobytesMost }) => ({
     id,
-    title: { en: `${en}, packed`, ja: `${ja}（圧縮後）` },
+    title: { en: `${en}, compressed`, ja: `${ja}（圧縮後）` },
     unit: "kB",
     better: "less",
-    reference: { en: "all that is published", ja: "公開している全ファイル" },
+    reference: { en: "the whole site", ja: "公開している全ファイル" },
     target: { of: "value", limit: kilobytesMost },
   })),
   async measure(): Promise<Found> {
