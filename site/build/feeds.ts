@@ -4,8 +4,8 @@ import { fileURLToPath } from "node:url";
 import type { AstroIntegration } from "astro";
 import { Feed } from "feed";
 import { frameWords } from "../i18n/frame-words.ts";
+import { homeWords } from "../i18n/home-words.ts";
 import { type Language, languages } from "../i18n/language.ts";
-import { pageWords } from "../i18n/page-words.ts";
 import { type Article, articleOf } from "./article.ts";
 
 /**
@@ -54,7 +54,7 @@ async function articlesIn(blog: string): Promise<readonly Article[]> {
 /** Returns a feed dated by its newest post, so that the same pages give the same bytes. */
 function feedOf(articles: readonly Article[], language: Language, home: URL): Feed {
   const { siteName } = frameWords[language];
-  const { home: words } = pageWords[language];
+  const words = homeWords[language];
   const feed = new Feed({
     title: siteName,
     description: words.description,

@@ -59,8 +59,8 @@ export function scenesIn(
     home: {
       picture: ticketPicture(ticket, language),
       lines: lines(
-        ["The last ticket, sold twice.", "Nobody got an error."],
-        ["残り1枚が2人に売れました。", "エラーは1件も出ていません。"],
+        ["The last ticket, sold twice.", "No error was raised."],
+        ["残り1枚が二重販売になりました。", "エラーは1件も出ていません。"],
       ),
     },
     "blog-why-the-watermark": {
@@ -70,10 +70,7 @@ export function scenesIn(
         isBad: (at) => failing.includes(at),
       }),
       lines: lines(
-        [
-          "The usual fix for a lost event",
-          `fails in ${failing.length} of ${orders.length} orders.`,
-        ],
+        ["The usual outbox fix", `fails in ${failing.length} of ${orders.length} interleavings.`],
         [
           "アウトボックスのよくある対策は、",
           `${orders.length}通り中${failing.length}通りで失敗します。`,

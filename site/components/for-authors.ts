@@ -10,7 +10,9 @@ import JournalTable from "./journal-table.astro";
 import LedgerLive from "./ledger-live.astro";
 import Origins from "./origins.astro";
 import Race from "./race.astro";
+import RaceCase from "./race-case.astro";
 import RaceTable from "./race-table.astro";
+import RaceYourself from "./race-yourself.astro";
 import RebuildReport from "./rebuild-report.astro";
 import Receipt from "./receipt.astro";
 import RepositoryLink from "./repository-link.astro";
@@ -44,7 +46,9 @@ export const components = {
   LedgerLive,
   RebuildReport,
   Race,
+  RaceCase,
   RaceTable,
+  RaceYourself,
   Receipt,
   RepositoryLink,
   RerunHere,

@@ -22,24 +22,13 @@ export function shownBenchmark(): Benchmark {
   return decodeBenchmark(benchmarkText());
 }
 
-/** The figures that people wait for, in the order of the page's first table. */
+/** The comparisons with other tools that open the page, in order. Ids without a result are left out. */
 const headlineIds = [
-  "ledger/relay-command",
-  "ledger/apply-command",
+  "interleaving/race-outbox",
   "ledger/append-transfer-1",
   "ledger/append-transfer-8",
-  "ledger/append-transfer-16",
   "interleaving/outbox-five",
-  "interleaving/outbox-six",
   "interleaving/seven-different",
-  "language/cold-start",
-  "language/checkout-start",
-  "admission/contested",
-  "manifest/all-once",
-  "site/build",
-  "site/build-text",
-  "site/build-again",
-  "site/live-ledger",
 ];
 
 /** Returns the headline figures that the measurement has, and the other figures and the curves by subject. */

@@ -45,7 +45,7 @@ const frame = EditorView.theme({
   "&": {
     color: "var(--ink)",
     backgroundColor: "var(--wash)",
-    maxHeight: "30rem",
+    maxHeight: "var(--editor-height, 30rem)",
     fontSize: "0.85rem",
     borderBlock: "1px solid var(--rule)",
   },

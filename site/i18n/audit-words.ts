@@ -1,41 +1,41 @@
 import type { FileGroup, Mark } from "../islands/audit/rows.ts";
 
 const en = {
-  go: "Now check every file",
-  choices: "Choose what is checked",
-  again: "Check everything again",
-  withPages: "Pages, their scripts and styles too",
-  withDatabase: (size: string) => `The ledger's runs too: this loads PostgreSQL, ${size}`,
-  manifestDigest: "SHA-256 that the manifest must have (from a checkout; may stay empty)",
+  go: "Audit the whole site",
+  choices: "Audit options",
+  again: "Run the audit again",
+  withPages: "Include pages, scripts and styles",
+  withDatabase: (size: string) => `Include the ledger runs (loads PostgreSQL, ${size})`,
+  manifestDigest: "Expected SHA-256 of the manifest (optional; take it from a checkout)",
   executionDigest:
-    "SHA-256 that execution.json must have, which covers the pages too (noted earlier, or signed; may stay empty)",
+    "Expected SHA-256 of execution.json, which also covers the pages (optional; use a recorded or signed value)",
   digestWrong: "A SHA-256 is 64 hexadecimal digits.",
-  edit: "Change an input first",
+  edit: "Edit an input first",
   editHelp:
-    "Test the check itself: change one input, and the page repeats the runs that read it with your text. It marks them as edited, because their outcome says nothing about the published result.",
-  editWhich: "Input to change",
-  editText: "Your text",
-  editUnreachable: "It could not be fetched.",
-  editedBy: (path: string) => `You changed ${path}, so nothing is claimed.`,
-  editedSame: "The run still wrote the same bytes.",
+    "Test the audit itself: edit one input, and every run that reads it uses your version. These runs are marked as edited, because their output says nothing about the published result.",
+  editWhich: "Input to edit",
+  editText: "Your version",
+  editUnreachable: "The input could not be fetched.",
+  editedBy: (path: string) => `You edited ${path}, so this run has no verdict.`,
+  editedSame: "The output is still identical.",
   runsEdited: (count: number) =>
     count === 1
-      ? "1 run read an input that you changed."
-      : `${count} runs read an input that you changed.`,
+      ? "1 run used an input that you edited."
+      : `${count} runs used an input that you edited.`,
   starting: "Fetching the audit program and the manifest…",
-  readingFiles: "Reading files and comparing digests…",
-  running: "Repeating runs in this browser…",
+  readingFiles: "Downloading files and comparing digests…",
+  running: "Rerunning programs in this browser…",
   fileProgress: (done: number, of: number) => `Files: ${done} of ${of}`,
   runProgress: (done: number, of: number) => `Runs: ${done} of ${of}`,
-  caption: "What this browser found",
-  what: "What",
-  served: "Served as listed",
-  repeated: "Repeated here",
+  caption: "Audit results",
+  what: "Item",
+  served: "Published files",
+  repeated: "Rerun",
   groups: {
     lists: "Manifest, checksum list and tools",
-    sources: "Sources that the runs were given",
+    sources: "Inputs",
     schemas: "Schemas",
-    pages: "Pages, their scripts and styles",
+    pages: "Pages, scripts and styles",
   } satisfies Record<FileGroup, string>,
   marks: {
     good: "good",
@@ -50,60 +50,63 @@ const en = {
     missing: "missing",
     extra: "not listed",
     "could not check": "could not be read",
-    "other result": "other result",
-    "wrong certificate": "wrong certificate",
+    "other result": "different result",
+    "wrong certificate": "invalid certificate",
   },
   files: (count: number) => (count === 1 ? "1 file" : `${count} files`),
   waiting: "…",
   noRun: "–",
   needs: {
     server: "needs a PostgreSQL server",
-    program: "its program is not in this page",
-    database: "needs the database: tick it above, or repeat the run on its own page",
+    program: "its program does not run in a browser",
+    database:
+      "needs the in-browser database: include the ledger runs above, or use the run’s own page",
   },
   otherInputs: (names: string) =>
-    `This host does not serve ${names} as the manifest has it, so nothing is claimed of the program.`,
+    `This host serves a version of ${names} that differs from the manifest, so the rerun has no verdict.`,
   betweenSentences: " ",
   done: (mark: Mark) => `Result: ${mark}.`,
-  allFilesGood: (count: number) => `All ${count} files that were read are as listed.`,
+  allFilesGood: (count: number) => `All ${count} files checked match their digests.`,
   filesWrong: (count: number) =>
-    count === 1
-      ? "Something is wrong with 1 file."
-      : `There are ${count} things wrong with the files.`,
+    count === 1 ? "1 file problem was found." : `${count} file problems were found.`,
   runsGood: (good: number, of: number) =>
-    `${good} of ${of} runs were repeated here and gave the bytes that the manifest lists.`,
+    `${good} of ${of} runs were rerun here and match the manifest.`,
   runsBad: (count: number) =>
-    count === 1 ? "1 run gave something else." : `${count} runs gave something else.`,
+    count === 1 ? "1 run produced different output." : `${count} runs produced different output.`,
   runsUnknown: (count: number) =>
-    count === 1 ? "1 run gave no answer." : `${count} runs gave no answer.`,
+    count === 1 ? "1 run has no verdict." : `${count} runs have no verdict.`,
   runsUnavailable: (count: number) =>
-    count === 1 ? "1 run cannot be repeated here." : `${count} runs cannot be repeated here.`,
-  stopped: "You stopped it: what is not in the table was not checked.",
+    `${count === 1 ? "1 run" : `${count} runs`} cannot run in a browser.`,
+  stopped: "You stopped the audit, so it is incomplete.",
   noProgram: (why: string) =>
-    `The audit program could not be loaded, so nothing is claimed: ${why}`,
+    `The audit program could not be loaded, so nothing was checked: ${why}`,
   notChecked: "Not checked",
   gaps: {
     origin: (manifest: string) =>
-      `Whether this is the manifest of the sources: someone who changes everything can write all digests anew. This manifest has SHA-256 ${manifest}; compare it with that of a checkout, above.`,
-    signature: () => "Who published it: no signature was verified.",
+      `Whether this manifest matches the repository. An attacker who controls the host can recompute every digest. This manifest has SHA-256 ${manifest}; enter the digest from a checkout under “Audit options” to compare them.`,
+    signature: () => "The publisher: no signature was verified.",
     rerun: () =>
-      "Runs that are marked unavailable: in a checkout, npm run rerun -- --only and the name of the run repeats one.",
-    certificates: () =>
-      "Whether the certificates inside the results add up: npm run audit checks them.",
+      "Runs marked unavailable or skipped. To rerun one in a checkout, use npm run rerun -- --only ID.",
+    certificates: () => "The certificates inside the results. npm run audit verifies them.",
     clocks: () =>
-      "What execution.json says of clocks, memory, machine and tools: there are no expected values for them.",
-    unlisted: () => "Whether the host has unlisted files: a browser cannot list its folders.",
+      "Timings, memory, machine and tool versions in execution.json, which have no expected values.",
+    unlisted: () => "Unlisted files on the host: a browser cannot list directories.",
     "pages not held": (_: string, execution: string) =>
-      `Whether the pages are those that were published: the manifest holds no page, and whoever changes one can write execution.json anew. It has SHA-256 ${execution}; compare it with one that you trust, above.`,
+      `Whether the pages are the ones that were published. The manifest does not cover pages, and anyone who changes one can also rewrite execution.json. Its SHA-256 is ${execution}; enter a digest that you trust under “Audit options” to compare them.`,
     "kept by the host": () =>
-      "_headers or 404.html: like many hosts, this one does not serve the file, so the page cannot compare it.",
-    pages: () => "Pages, their scripts and styles: the list that has their digests was not there.",
-    skipped: () => "Pages, their scripts and styles: you left them out.",
+      "_headers or 404.html: like many hosts, this one does not serve the file, so it cannot be compared.",
+    pages: () => "Pages, scripts and styles: their digest list is missing.",
+    skipped: () => "Pages, scripts and styles: you excluded them.",
   },
   copyText: "Copy the report as text",
-  copyJson: "Copy it as JSON",
+  copyJson: "Copy as JSON",
   copied: "Copied.",
-  notCopied: "The browser would not copy it. The report is selected below:",
+  notCopied: "The browser blocked clipboard access. The report is selected below:",
+  expect: `The audit downloads every published file and reruns programs in this tab. It can take a minute or more, and you can stop it at any time.`,
+  runSkipped: (size: string) => `Audit again with the skipped runs (loads PostgreSQL, ${size})`,
+  skipped: "skipped",
+  runsSkipped: (count: number) =>
+    `${count === 1 ? "1 ledger run was" : `${count} ledger runs were`} skipped to avoid downloading PostgreSQL.`,
 };
 
 export type AuditWords = typeof en;
@@ -114,9 +117,9 @@ const ja: AuditWords = {
   again: "もう一度すべて検証する",
   withPages: "ページとそのスクリプト、スタイルも",
   withDatabase: (size) => `台帳の実行も（PostgreSQL を読み込みます。${size}）`,
-  manifestDigest: "マニフェストがもつべき SHA-256（クローンしたリポジトリから。空でもよい）",
+  manifestDigest: "マニフェストのSHA-256の期待値（任意。クローンしたリポジトリの値）",
   executionDigest:
-    "execution.json がもつべき SHA-256（ページも含めて押さえます。前に控えたもの、または署名されたもの。空でもよい）",
+    "execution.jsonのSHA-256の期待値（任意。ページも検証対象になります。控えておいた値か署名済みの値）",
   digestWrong: "SHA-256 は 16 進の 64 桁です。",
   edit: "先に入力を変える",
   editHelp:
@@ -129,15 +132,15 @@ const ja: AuditWords = {
   runsEdited: (count) => `${count} 件は、あなたが変えた入力を読みました。`,
   starting: "監査プログラムとマニフェストを取得しています…",
   readingFiles: "ファイルを読み、ダイジェストを比べています…",
-  running: "このブラウザーで実行を繰り返しています…",
+  running: "このブラウザーで再実行しています…",
   fileProgress: (done, of) => `ファイル ${done} / ${of}`,
   runProgress: (done, of) => `実行 ${done} / ${of}`,
-  caption: "このブラウザーが見つけたこと",
+  caption: "検証結果",
   what: "対象",
-  served: "一覧どおりに配られているか",
-  repeated: "ここで繰り返した結果",
+  served: "公開中のファイル",
+  repeated: "再実行",
   groups: {
-    lists: "マニフェスト、チェックサムの一覧、道具",
+    lists: "マニフェスト、チェックサムの一覧、ツール",
     sources: "実行に渡されたソース",
     schemas: "スキーマ",
     pages: "ページとそのスクリプト、スタイル",
@@ -173,10 +176,10 @@ const ja: AuditWords = {
   allFilesGood: (count) => `読んだ ${count} ファイルは、すべて一覧のとおりでした。`,
   filesWrong: (count) => `ファイルに ${count} 件の問題があります。`,
   runsGood: (good, of) =>
-    `${of} 件の実行のうち ${good} 件をここで繰り返し、マニフェストにあるとおりのバイト列になりました。`,
+    `${of} 件の実行のうち ${good} 件をここで再実行し、マニフェストと一致しました。`,
   runsBad: (count) => `${count} 件は違う結果になりました。`,
   runsUnknown: (count) => `${count} 件は答えが出ませんでした。`,
-  runsUnavailable: (count) => `${count} 件はここでは繰り返せません。`,
+  runsUnavailable: (count) => `${count} 件はブラウザーでは実行できません。`,
   stopped: "途中で止めました。表にないものは検証していません。",
   noProgram: (why) => `監査プログラムを読み込めなかったので、判定できません：${why}`,
   notChecked: "検証していないこと",
@@ -185,7 +188,7 @@ const ja: AuditWords = {
       `これがソースのマニフェストかどうか。すべてを書き換える者は、ダイジェストもすべて書き直せます。このマニフェストの SHA-256 は ${manifest} です。クローンしたリポジトリのものと、上の欄で比べてください。`,
     signature: () => "誰が公開したか。署名は検証していません。",
     rerun: () =>
-      "「実行不可」となった実行。クローンしたリポジトリでなら、npm run rerun -- --only に実行の名前を続けると繰り返せます。",
+      "「実行不可」または「スキップ」の実行。クローンしたリポジトリでは、npm run rerun -- --only ID で再実行できます。",
     certificates: () => "結果に含まれる証明書の計算が合うか。npm run audit が確かめます。",
     clocks: () =>
       "execution.json にある時刻、メモリー、計算機、道具の版。あるべき値がどこにも書かれていません。",
@@ -201,6 +204,12 @@ const ja: AuditWords = {
   copyJson: "JSON でコピー",
   copied: "コピーしました。",
   notCopied: "ブラウザーがコピーを許可しませんでした。選択した状態で置いておきます。",
+  expect:
+    "公開中のファイルをすべてダウンロードし、このタブでプログラムを再実行します。1分以上かかることがあります。いつでも中止できます。",
+  runSkipped: (size) => `スキップした実行も含めて検証する（PostgreSQLを読み込みます。${size}）`,
+  skipped: "スキップ",
+  runsSkipped: (count) =>
+    `台帳の実行${count}件は、PostgreSQLのダウンロードを避けるためスキップしました。`,
 };
 
 export const auditWords = { en, ja };

@@ -7,91 +7,94 @@ type Reasons = Readonly<Record<BenchmarkAbsence["why"], string>>;
 const en = {
   title: "Benchmarks",
   description:
-    "How fast the solver, the ledger and this site are, each measured next to a reference, and which targets they miss.",
-  lede: "How fast each part of this project is, and whether it meets its target. Each figure has a reference from the same rounds, so a slow machine slows both.",
+    "How the solver, the race checker, the ledger and this site compare with other tools and with their own targets.",
+  lede: "Each result is measured next to a baseline in the same rounds, so a slow machine affects both.",
   notAudited:
-    "The command below made this measurement before this site was built. Nobody gets the same times twice, so the audit does not cover it.",
-  toAudit: "The page Audit lists what it does cover",
-  file: "The measurement as a file",
+    "These results were measured before the site was built. Timings are not reproducible, so the audit does not cover them.",
+  toAudit: "See what the audit covers",
+  file: "Download the results",
   tally: (met: string, missed: string, absent: string) =>
     absent === "0"
-      ? `${met} targets are met, ${missed} are not.`
-      : `${met} targets are met, ${missed} are not, ${absent} could not be measured.`,
+      ? `Targets: ${met} met, ${missed} missed.`
+      : `Targets: ${met} met, ${missed} missed, ${absent} not measured.`,
   facts: {
     measuredOn: "Measured on",
     machine: "Machine",
     machineText: (processor: string, processors: string, gigabytes: string) =>
-      `${processor}, ${processors} processors, ${gigabytes} GB`,
+      `${processor}, ${processors} cores, ${gigabytes} GB`,
     system: "System",
     programs: "Node and PostgreSQL",
     noServer: "no PostgreSQL",
-    load: "Load",
-    loadText: (before: string, after: string) =>
-      `${before} before and ${after} after: processes that wanted to run, averaged over a minute`,
+    load: "Load average",
+    loadText: (before: string, after: string) => `${before} before, ${after} after`,
     commit: "Commit",
-    changed: (sha: string) => `${sha}, with changes`,
+    changed: (sha: string) => `${sha}, with uncommitted changes`,
   },
-  headlineTitle: "What people wait for",
-  models: "The models for SPIN, in Promela:",
+  headlineTitle: "Comparisons with other tools",
+  models: "The Promela models for SPIN:",
   rounds: (count: number) => (count === 1 ? "measured once" : `${count} rounds`),
-  readTitle: "How to read it",
+  readTitle: "Method",
   read: [
-    "Each figure says how often it was measured. With several rounds it is their median, and the range below the ratio goes from the lower to the upper quartile. A figure measured once has no range.",
-    "The ratio is the measured value divided by the reference, round by round. The target says whether more or less is better.",
-    "Work of one thread is measured in processor time, and work of several processes by the clock.",
+    "Each result states its number of rounds. With several rounds, the value is the median, and the range under the ratio is the interquartile range.",
+    "The ratio is the measured value divided by the baseline, round by round. Lower is better for time and size; higher is better for throughput.",
+    "Single-threaded work is measured in CPU time, and multi-process work in wall-clock time.",
   ],
-  againTitle: "Measure it yourself",
+  againTitle: "Run the benchmarks",
   again:
-    "In a clone of the repository, this measures everything in a few minutes. Leave the machine alone meanwhile. With an earlier file, the command names what became slower, and fails.",
+    "Run these commands in a clone of the repository, on an otherwise idle machine. With --compare, the command reports regressions and exits with an error.",
   columns: {
-    figure: "Figure",
+    figure: "Benchmark",
     measured: "Measured",
-    reference: "Reference",
+    reference: "Baseline",
     ratio: "Ratio",
     target: "Target",
   },
-  beside: "beside: ",
+  beside: "baseline: ",
+  linkTo: (id: string) => `Link to ${id}`,
   range: (low: string, high: string) => `${low} to ${high}`,
   met: "met",
-  missed: "not met",
+  missed: "missed",
   unavailable: "not measured",
   reasons: {
-    "no-pgledger": "PGLEDGER did not name a checkout of pgledger",
-    "no-server": "the machine had no PostgreSQL",
-    "no-pgbench": "the machine had no pgbench",
-    "no-browser": "the machine had no browser",
-    "no-spin": "the machine had no SPIN or no C compiler",
-    quick: "left out by --quick",
+    "no-pgledger": "PGLEDGER was not set to a pgledger checkout",
+    "no-server": "PostgreSQL was not installed",
+    "no-pgbench": "pgbench was not installed",
+    "no-browser": "no browser was installed",
+    "no-spin": "SPIN or a C compiler was not installed",
+    quick: "skipped by --quick",
     failed: "the measurement failed",
   } satisfies Reasons,
   subjects: {
-    language: "The language",
-    admission: "Admission",
-    interleaving: "Interleavings",
-    ledger: "The ledger",
-    manifest: "The manifest",
-    site: "The site",
+    language: "Bosatsu",
+    admission: "Batch admission",
+    interleaving: "Races and interleavings",
+    ledger: "Ledger",
+    manifest: "Reruns",
+    site: "Site",
   } satisfies Subjects,
   notes: {
     language:
-      "Programs in Bosatsu run as JavaScript closures, without generated code. The reference is the same algorithm in plain TypeScript.",
+      "Bosatsu programs run as JavaScript closures, without code generation. Their baseline is the same algorithm in plain TypeScript.",
     admission:
-      "The solver reads a batch, decides, explains each refusal and replays the answer. The reference is a simple loop that knows all numbers in advance, and neither explains nor replays.",
+      "The solver parses a batch, decides it, explains each deferral and replays the result. The greedy baseline is a lower bound: it starts from parsed numbers, and neither explains nor replays.",
     interleaving:
-      "Models are compared with SPIN on the same model in Promela, races with running each order.",
+      "Models are compared with SPIN on an equivalent Promela model, and races with running every interleaving.",
     ledger:
-      "Each way is one function call to a PostgreSQL server whose commits reach the disk. Our journals go to 2,000 groups, pgledger's transfers to 50 accounts.",
-    manifest:
-      "Each run starts in an empty folder, and the program compares every byte that it writes.",
-    site: "Built from nothing in a fresh clone. Sizes are compressed, as a host sends them.",
+      "Each append is one function call to a PostgreSQL server with durable commits. Journals are spread over 2,000 groups, and pgledger transfers over 50 accounts.",
+    manifest: "Each run starts in an empty directory, and its outputs are compared byte for byte.",
+    site: "Measured in a fresh clone. Sizes are compressed, as served.",
   } satisfies Subjects,
   curve: {
     described: (along: string, lines: readonly string[]) =>
-      `Both axes are logarithmic; to the right: ${along}. ${lines.join(" ")}`,
+      `Both axes are logarithmic. Horizontal axis: ${along}. ${lines.join(" ")}`,
     line: (name: string, from: string, to: string) => `${name}: from ${from} to ${to}.`,
-    asTable: "As a table",
-    grows: "grows with the power",
+    asTable: "View as a table",
+    grows: "growth exponent",
   },
+  headlineNote:
+    "Each row compares one of the programs with another tool, or with the usual way to do the same job.",
+  allTitle: "Targets and remaining results",
+  allNote: "Every other result is listed below by subject, including each missed target.",
 };
 
 export type BenchmarkWords = typeof en;
@@ -122,14 +125,14 @@ const ja: BenchmarkWords = {
     commit: "コミット",
     changed: (sha) => `${sha}（変更あり）`,
   },
-  headlineTitle: "待ち時間に関わる数値",
+  headlineTitle: "ほかのツールとの比較",
   models: "SPIN に渡すモデル（Promela）：",
   rounds: (count) => `${count} 回計測`,
   readTitle: "読み方",
   read: [
     "計測の回数は数値の下にあります。複数回の場合は中央値で、比の下の範囲は第1四分位数から第3四分位数までです。1回だけの計測には範囲がありません。",
-    "比は、各回の計測値を基準で割った値です。大きいほうがよいか、小さいほうがよいかは、目標に書いてあります。",
-    "1つのスレッドの処理はプロセッサー時間で、複数のプロセスの処理は経過時間で測っています。",
+    "比は、各回の計測値を基準で割った値です。時間とサイズは小さいほど、スループットは大きいほどよい結果です。",
+    "1つのスレッドの処理はCPU時間で、複数のプロセスの処理は経過時間で測っています。",
   ],
   againTitle: "自分で測る",
   again:
@@ -142,6 +145,7 @@ const ja: BenchmarkWords = {
     target: "目標",
   },
   beside: "基準：",
+  linkTo: (id) => `${id}へのリンク`,
   range: (low, high) => `${low}～${high}`,
   met: "達成",
   missed: "未達",
@@ -181,6 +185,9 @@ const ja: BenchmarkWords = {
     asTable: "表で見る",
     grows: "増え方のべき指数",
   },
+  headlineNote: "各行は、ほかのツールや一般的な方法との比較です。",
+  allTitle: "目標とそのほかの結果",
+  allNote: "残りの結果は、未達の目標も含め、すべて分野別に示します。",
 };
 
 export const benchmarkWords = { en, ja };

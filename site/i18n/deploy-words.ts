@@ -1,24 +1,24 @@
 const en = {
-  title: "What changed since the deploy before",
-  notBuilt: "These pages were rendered without a build, so there is nothing to compare them with.",
-  first: "This build knew of no deploy before it, so there is nothing to compare with.",
+  title: "Changes since the last deploy",
+  notBuilt: "These pages were rendered without a full build, so there is nothing to compare.",
+  first: "This build was not given a previous deploy to compare with.",
   nothing: (unchanged: number) =>
-    `Nothing: each of the ${unchanged} runs reads and writes the bytes that it did before.`,
+    `No changes: all ${unchanged} runs have the same inputs and outputs as before.`,
   tally: (changed: number, unchanged: number) =>
-    `${changed === 1 ? "1 run is" : `${changed} runs are`} not as before; ${unchanged} are.`,
-  changes: { added: "new", removed: "gone", changed: "changed" },
-  parts: { row: "row", material: "input", product: "output", byproduct: "stream" },
+    `${changed === 1 ? "1 run" : `${changed} runs`} changed; ${unchanged} did not.`,
+  changes: { added: "added", removed: "removed", changed: "changed" },
+  parts: { row: "manifest entry", material: "input", product: "output", byproduct: "stream" },
   before: "before",
-  after: "now",
+  after: "after",
   none: "none",
-  more: (count: number) => `and ${count} more places`,
-  files: "The same as data",
-  onHome: "What changed since the deploy before",
-  buildersTitle: "Machines that ran all of it",
+  more: (count: number) => `and ${count} more differences`,
+  files: "Raw data",
+  onHome: "Changes since the last deploy",
+  buildersTitle: "Independent builds",
   buildersHelp:
-    "Each of these executed the whole manifest by itself and compared with the accepted bytes. The first one built this site.",
+    "Each of these machines executed the whole manifest and compared its outputs with the accepted results. The first one built this site.",
   machine: "Machine",
-  said: "What it said",
+  said: "Verdicts",
   log: "log",
 };
 

@@ -1,40 +1,39 @@
 const en = {
+  pageTitle: "Audit: verify every published result",
   title: ["Don’t trust the green light.", "Make it turn red."],
   description:
-    "Change one character of a published result, and your browser finds it. Then check every file, and see in which ways this page could still fool you.",
-  fact: "Change one character in any file of this site, and this page finds it.",
+    "Change one character of a published result and watch your browser detect it. Then audit every file, and see how this page could still mislead you.",
+  fact: "Change one character in any file on this site, and this page detects it.",
   invitation: "Try it on this one.",
-  label: (file: string): readonly [string, string] => [
-    file,
-    ": what a program printed. Type in it.",
-  ],
-  same: "Same as accepted",
-  sameMeans: "The program wrote these bytes, and wrote them again when this site was built.",
-  changed: (line: number) => `Changed, in line ${line}`,
+  label: (file: string): readonly [string, string] => [file, ": a program’s output. Edit it."],
+  same: "Matches the accepted result",
+  sameMeans: "The program produced exactly these bytes again when this site was built.",
+  changed: (line: number) => `Changed on line ${line}`,
   changedMeans: (digits: number, all: number) =>
-    `${digits} of ${all} digits are different now. Nobody has ever found two texts with the same digits.`,
-  now: "SHA-256 of what is there now",
-  accepted: "SHA-256 that was accepted in review",
-  back: "Put it back",
+    `${digits} of ${all} digits now differ. No SHA-256 collision is known.`,
+  now: "SHA-256 of the current text",
+  accepted: "SHA-256 of the accepted result",
+  back: "Restore the original",
   thatWasYou: (file: string) => `You changed ${file} yourself.`,
-  foolTitle: "Three ways this page could still fool you",
+  foolTitle: "Three ways this page could still mislead you",
   forged: [
     "The server could forge a file and its digest together.",
-    "Then its manifest differs from the one in the repository. Compare the two:",
+    "Its manifest would then differ from the one in the repository. Compare the two:",
   ],
   lies: [
     "This page could lie about what it checked.",
-    "Check without it. The program is one file and needs only Node:",
+    "Run the audit without it. The program is a single file and needs only Node:",
   ],
   wrong: [
-    "The program could be wrong, and wrong each time.",
-    "No digest can tell. Read the program, change its input, and run it here:",
+    "A program could be reproducibly wrong.",
+    "A digest can’t detect that. Read the source, change the input and run it here:",
   ],
 };
 
 export type ForgeWords = typeof en;
 
 const ja: ForgeWords = {
+  pageTitle: "監査：公開中の結果をすべて検証する",
   title: ["緑の表示を信じないでください。", "赤にしてみてください。"],
   description:
     "公開されている結果を1文字変えると、ブラウザーが検出します。すべてのファイルを検証し、それでもこのページにだまされる可能性があるのはどのような場合かを確認できます。",

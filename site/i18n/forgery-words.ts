@@ -18,6 +18,8 @@ type ForgeryWords = {
   readonly stopped: string;
   /** In the order in which they are met: a name, and what it does. */
   readonly guardList: readonly (readonly [string, string])[];
+  /** Between a safeguard's name and its description. */
+  readonly colon: string;
   readonly again: string;
   /** The start, and then one for each run. */
   readonly attempts: readonly Attempt[];
@@ -39,54 +41,58 @@ const en: ForgeryWords = {
   paid: (name) => `${name} paid`,
   yourShare: "your share",
   share: (name) => `${name}’s share`,
-  sum: "must add up to 0",
-  guards: "What refuses you",
-  gotPast: "You got past it.",
-  stopped: "It stops you.",
+  sum: "must sum to 0",
+  guards: "Safeguards",
+  gotPast: "Bypassed.",
+  stopped: "This one stops you.",
   guardList: [
-    ["The application’s rights", "read and append, nothing else"],
-    ["A trigger", "holds for the owner, too"],
-    ["The sum", "every bill must come out at zero"],
-    ["The digests", "seal each bill together with the one before"],
-    ["Mika", "wrote down the last digest, where you can’t reach it"],
+    ["Privileges", "the application can only read and append"],
+    ["Trigger", "rejects updates, even from the owner"],
+    ["Double-entry", "every journal must sum to zero"],
+    ["Hash chain", "each journal’s digest covers the previous one"],
+    ["External anchor", "Mika keeps the latest digest out of your reach"],
   ],
+  colon: ": ",
   again: "Start over",
   attempts: [
-    { next: "Make your share {forged}", says: "You are Asha. One update would do." },
+    { next: "Make your share {forged}", says: "You are Asha. One UPDATE should do it." },
     {
       next: "Log in as the owner",
-      says: "The application can’t change a bill. But you own the database.",
+      says: "The application can’t change a posting. But you own the database.",
     },
     {
-      next: "Switch the trigger off",
-      says: "The owner can’t, either. But the owner can switch a trigger off.",
+      next: "Disable the trigger",
+      says: "The owner can’t either. But the owner can disable a trigger.",
     },
-    { next: "Take {less} off what Mika paid", says: "It’s in! Until the check adds up the bill." },
     {
-      next: "Compute every digest again",
-      says: "All sums agree now. The digest still belongs to the old bill.",
+      next: "Cut Mika’s payment by {less}",
+      says: "The update works, but the journal no longer sums to zero.",
+    },
+    {
+      next: "Recompute the hash chain",
+      says: "The sums are right now, but the digest still covers the old amounts.",
     },
     {
       next: "Settle up with Mika",
-      verdict: { mark: "bad", text: "The ledger calls it clean." },
-      says: "Nothing in this database can tell that you were here.",
+      verdict: { mark: "bad", text: "Verification passes." },
+      says: "Nothing in this database shows that you were here.",
     },
     {
-      next: "Change the bill the honest way ↓",
-      verdict: { mark: "good", text: "Found." },
-      says: "64 characters on Mika’s phone were enough. Keep yours where the owner can’t reach them.",
+      next: "Correct the expense properly ↓",
+      verdict: { mark: "good", text: "Caught." },
+      says: "One digest on Mika’s phone was enough. Keep yours where the database owner can’t reach it.",
     },
   ],
   proof: "PostgreSQL and the verifier printed these lines when this site was built.",
-  commands: "The commands:",
+  commands: "Runs:",
   live: "Forge it yourself in this tab",
   correction: {
-    price: "It really cost",
+    price: "Corrected amount",
     yen: (amount) => `${amount} yen`,
     journal: "journal",
     sum: "sum",
-    rows: ["Ryokan, as typed", "taken back", "Ryokan, as it was"],
-    owed: "is owed",
+    rows: ["Original expense", "Reversal", "Corrected expense"],
+    owed: "Balance",
   },
 };
 
@@ -101,11 +107,12 @@ const ja: ForgeryWords = {
   stopped: "ここで止められます。",
   guardList: [
     ["アプリケーションの権限", "読み取りと追記だけ"],
-    ["トリガー", "所有者も拒否する"],
-    ["合計", "どの支出も合計は0"],
-    ["ダイジェスト", "仕訳を直前の仕訳とつなぐ"],
-    ["Mika", "最後のダイジェストを別の場所に控えた"],
+    ["トリガー", "所有者の更新も拒否する"],
+    ["複式簿記", "どの仕訳も合計は0"],
+    ["ハッシュチェーン", "仕訳を直前の仕訳とつなぐ"],
+    ["外部の控え", "Mikaが最後のダイジェストを別の場所に保管"],
   ],
+  colon: "：",
   again: "最初から",
   attempts: [
     {

@@ -2,27 +2,27 @@ import { inJapanese } from "./model-names.ts";
 
 const en = {
   demo: "Scenario",
-  edit: "Fetch its sources",
+  edit: "Edit the sources",
   run: "Run it here",
-  reset: "Put the published files back",
+  reset: "Reset to the published files",
   fetching: "Fetching the sources…",
-  ready: "Change what you like, then run it.",
+  ready: "Edit the files, then run the checker.",
   unreachable: (why: string) => `The sources could not be fetched: ${why}`,
   running: "Running…",
-  stopped: "Stopped before there was an answer.",
+  stopped: "Stopped before the checker finished.",
   tookTooLong: (seconds: number) =>
-    `No answer within ${seconds} seconds. Fewer operations or steps make fewer interleavings.`,
+    `Timed out after ${seconds} seconds. Use fewer operations or steps to reduce the number of interleavings.`,
   broken: (why: string) => `The checker could not run in this browser: ${why}`,
-  refused: "The program or the scenario has a mistake, so nothing ran:",
-  same: "This browser wrote the published bytes.",
-  other: "You edited nothing, and still this browser wrote other bytes than the published ones.",
+  refused: "The program or the scenario has an error, so nothing ran:",
+  same: "The output matches the published result byte for byte.",
+  other: "The sources are unchanged, but the output differs from the published result.",
   edited: "edited",
-  editedSaid: "This is the result of your own text, so there is nothing to compare.",
+  editedSaid: "You edited the sources, so there is no published result to compare with.",
   good: "reproduced",
   bad: "different",
-  violated: (properties: readonly string[]) => `Broken: ${properties.join("; ")}.`,
+  violated: (properties: readonly string[]) => `Violated: ${properties.join("; ")}.`,
   holds: "Every property holds.",
-  undecided: "Not every property could be decided.",
+  undecided: "Some properties could not be decided.",
 };
 
 export type InterleaveHereWords = typeof en;

@@ -8,48 +8,48 @@ const en = {
   /** Translates a name from the model. */
   named: (name: string): string => name,
   verdicts: { holds: "holds", violated: "violated", inconclusive: "inconclusive" },
-  properties: "Properties, and in how many interleavings they break or are reached",
+  properties: "Properties, and the number of interleavings that violate or reach each one",
   property: "Property",
   asked: ({ expect, moment }: Asked): string => {
-    if (expect === "sometimes") return "must be reached at some time";
-    return moment === "end" ? "must be true at the end" : "must be true after every step";
+    if (expect === "sometimes") return "must be reachable";
+    return moment === "end" ? "must hold at the end" : "must hold after every step";
   },
   verdict: "Verdict",
   counted: ({ expect }: Asked, count: string, all: string) =>
-    expect === "always" ? `broken in ${count} of ${all}` : `reached in ${count} of ${all}`,
+    expect === "always" ? `violated in ${count} of ${all}` : `reached in ${count} of ${all}`,
   notCounted: "not counted",
   interleavings: "Interleavings",
   explored: (all: string, states: number, steps: number) =>
-    `The checker tried all ${all} interleavings: ${states} states and ${steps} steps.`,
+    `The checker explored all ${all} interleavings: ${states} states and ${steps} steps.`,
   stoppedAt: (bound: number) =>
-    `The checker stopped after ${bound} steps, so it did not try every order.`,
-  notExplored: "The checker tried nothing, because a property was false before the first step.",
+    `The checker stopped after ${bound} steps, before exploring every interleaving.`,
+  notExplored: "Nothing was explored, because a property is false in the initial state.",
   shows: {
     violation: (property: string, preemptions: number, steps: number) =>
-      `This order breaks “${property}” with the fewest interruptions (${preemptions}) and steps (${steps}).`,
+      `This interleaving violates “${property}” with the fewest preemptions (${preemptions}) and steps (${steps}).`,
     witness: (property: string, preemptions: number, steps: number) =>
-      `This order reaches “${property}” with the fewest interruptions (${preemptions}) and steps (${steps}).`,
+      `This interleaving reaches “${property}” with the fewest preemptions (${preemptions}) and steps (${steps}).`,
   },
-  lanes: "Lanes: one for each operation, steps in order of time",
+  lanes: "Timeline with one lane per operation",
   box: {
     reads: (cell: string, value: string) => `reads ${cell}: ${value}`,
     changes: (cell: string, before: string, after: string) => `${cell} ${before} → ${after}`,
-    adds: (cell: string, items: string) => `adds ${items} to ${cell}`,
-    removes: (cell: string, items: string) => `takes ${items} off ${cell}`,
-    waits: "must wait",
+    adds: (cell: string, items: string) => `${cell} + ${items}`,
+    removes: (cell: string, items: string) => `${cell} − ${items}`,
+    waits: "blocked",
   },
-  table: "The same schedule as a table: each step, and what the cells hold after it",
+  table: "The same interleaving as a table, with the state after each step",
   step: "Step",
-  before: "before",
-  what: "What happens",
-  starts: "nothing has run yet",
+  before: "start",
+  what: "Action",
+  starts: "initial state",
   reads: (cells: readonly string[]) => `reads ${cells.join(", ")}`,
   writes: (cells: readonly string[]) => `writes ${cells.join(", ")}`,
   holding: (cell: string, value: string) => `${cell} = ${value}`,
-  nothing: "touches no cell",
-  interrupts: (operation: string) => `interrupts ${operation}`,
-  waits: (operation: string) => `${operation} has to wait`,
-  breaks: (property: string) => `breaks “${property}”`,
+  nothing: "touches no shared state",
+  interrupts: (operation: string) => `preempts ${operation}`,
+  waits: (operation: string) => `${operation} is blocked`,
+  breaks: (property: string) => `violates “${property}”`,
   reaches: (property: string) => `reaches “${property}”`,
   and: "; ",
   server: "PostgreSQL",
@@ -57,22 +57,22 @@ const en = {
   other: (cell: string, value: string) => `${cell}: ${value}`,
   differs: "differs",
   compared: (cells: readonly string[]) =>
-    `PostgreSQL ran the same order, with a connection for each operation. After each step a program compared its tables (${cells.join(", ")}) with the model.`,
-  serverRun: "the run on PostgreSQL",
+    `PostgreSQL ran the same interleaving, with one connection per operation. After each step, its tables (${cells.join(", ")}) were compared with the model.`,
+  serverRun: "PostgreSQL run",
   inTab: (size: string) => `Run it on PostgreSQL in this tab (loads ${size} once)`,
   tab: "PGlite",
   sameInTab: (seen: number, all: number) =>
     seen === all
-      ? `PostgreSQL in this tab (PGlite) did the same as the model after all ${all} steps.`
-      : `PostgreSQL in this tab (PGlite) did the same as the model after ${seen} of ${all} steps. After the others a transaction was open, so nobody could look.`,
+      ? `PostgreSQL in this tab (PGlite) matched the model after all ${all} steps.`
+      : `PostgreSQL in this tab (PGlite) matched the model after ${seen} of ${all} steps. The other steps leave a transaction open, so they could not be compared.`,
   differsInTab: (what: string) =>
     `PostgreSQL in this tab (PGlite) differs from the model: ${what}.`,
   needsTwo: ({ step, operation, open }: SecondConnection) =>
-    `This needs two connections, and PostgreSQL in this tab has one: at step ${step}, “${operation}” begins while the transaction of “${open}” is open.`,
-  withoutServer: "No database ran this order, because its scenario has no SQL.",
-  previous: "Step back",
-  next: "Step on",
-  slider: "Step of the schedule",
+    `This interleaving needs two connections, and PGlite has only one: at step ${step}, “${operation}” begins while the transaction of “${open}” is still open.`,
+  withoutServer: "This scenario has no SQL, so it was not run on a database.",
+  previous: "Previous",
+  next: "Next",
+  slider: "Current step",
   position: (step: number, of: number) => `Step ${step} of ${of}`,
   announced: (step: number, of: number, what: string) => `Step ${step} of ${of}: ${what}`,
 };

@@ -1,13 +1,11 @@
 const en = {
-  title: "The library of Bosatsu",
-  description:
-    "What each package of the library exports: its types, its functions, and what they do.",
-  lede: "Every program in Bosatsu can import these packages. Each page shows what the comments in the package say; the command beside this reads them.",
-  yours: "For packages of your own, the same command writes such a page:",
+  title: "The Bosatsu library",
+  description: "The types and functions that each library package exports.",
+  lede: "Any Bosatsu program can import these packages. The pages are generated from source comments by the command shown here.",
+  yours: "The same command documents your own packages:",
   types: "Types",
   values: "Values",
-  describes: (name: string) =>
-    `What the package ${name} exports: types, functions and what they do.`,
+  describes: (name: string) => `The types and functions exported by ${name}.`,
 };
 
 const ja: typeof en = {

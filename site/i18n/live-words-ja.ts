@@ -31,7 +31,6 @@ export const ja: LiveWords = {
 
   things: "試してみること",
   thingsIntro: "上から順に押してください。ボタンの横に予想を、押した後に実際の結果を表示します。",
-  press: "実行する",
   firstThat: (step) => `先に${step}番を実行してください。`,
 
   steps: {
@@ -39,55 +38,67 @@ export const ja: LiveWords = {
       title: "夕食代を Asha と Jonas が一緒に払う",
       prediction:
         "台帳に仕訳が1件追記されます。払った人の明細が2行、食べた人の明細が3行で、合計はゼロです。",
+      action: "夕食代を記録する",
     },
     amend: {
       title: "金額を読み間違えていたので、訂正する",
       prediction:
         "台帳は何も書き換えません。最初の版の打ち消しと、新しい版の2件の仕訳を追記します。",
+      action: "支出を訂正する",
     },
     remove: {
       title: "宿のおごりだったので、削除する",
       prediction: "2つ目の版を打ち消す仕訳が1件増え、残高は元に戻ります。",
+      action: "支出を削除する",
     },
     settle: {
       title: "Jonas が Mika に 1,000 円払う",
       prediction: "2行の仕訳が追記されます。変わるのは2人の残高だけです。",
+      action: "1,000円を支払う",
     },
     unsettle: {
       title: "振り込みが戻ってきたので、取り消す",
       prediction: "支払いを1行ずつ打ち消す仕訳が追記されます。",
+      action: "振り込みを取り消す",
     },
     forgive: {
       title: "MikaがJonasの500円を貸倒れにする",
       prediction:
         "金額は支払いと同じですが、仕訳の種類が違います。フィードには、お金は動いていないと表示されます。",
+      action: "500円を貸倒れにする",
     },
     rewrite: {
       title: "アプリケーションが明細を変更する",
       prediction: "PostgreSQLが拒否します。アプリケーションのロールに権限がないためです。",
+      action: "アプリケーションとして更新する",
     },
     force: {
       title: "テーブルの所有者が同じことをする",
       prediction: "所有者には権限がありますが、トリガーが拒否します。",
+      action: "所有者として更新する",
     },
     drift: {
       title: "所有者が残高を1件変更する",
       prediction:
         "残高は再構築できるため、このテーブルにトリガーはありません。検証が、該当する残高とずれの金額を示します。",
+      action: "変更して検証する",
     },
     heal: {
       title: "残高を再構築する",
       prediction: "1行が修正され、検証では何も見つからなくなります。",
+      action: "再構築して検証する",
     },
     forge: {
       title: "所有者が仕訳の中でお金を動かす",
       prediction:
         "所有者がトリガーを無効にし、明細2行と残高を変更し、トリガーを有効に戻します。合計はすべて合いますが、ダイジェストが一致しません。検証が該当する仕訳を示します。",
+      action: "改ざんして検証する",
     },
     remains: {
       title: "もう一度、残高を再構築する",
       prediction:
         "修正するものはなく、検出された問題は残ります。履歴は、ほかのデータから計算できません。",
+      action: "もう一度再構築する",
     },
   },
 
@@ -145,7 +156,7 @@ export const ja: LiveWords = {
     `${name}：「${text}」は ${currency} の金額として読めません。${currency} の小数は ${exponent} 桁です。`,
   waits: "イベントはアウトボックスにあります。まだ配信されていないため、仕訳はありません。",
   known: "すでに台帳にあるため、何も追記しませんでした。",
-  show: "見る",
+  show: "表示",
   appended: (sequence, kind, title, lines) =>
     `追記：仕訳 ${sequence}、${kind}${title === "" ? "" : `「${title}」`}、${lines} 行。`,
 
@@ -173,7 +184,7 @@ export const ja: LiveWords = {
     forged: "合計がゼロにならない仕訳を偽造する",
     middle: "途中の仕訳を削除する",
     moved: "合計を変えずに、仕訳の中でお金を動かす",
-    chain: "ダイジェストの連鎖を壊す",
+    chain: "ハッシュチェーンを壊す",
     guard: "トリガーを無効のままにする",
     grant: "アプリケーションに明細の変更を許可する",
   },

@@ -1,27 +1,27 @@
 const en = {
   table: "Eight transfers between four accounts",
-  move: "move",
+  move: "transfer",
   amount: "amount",
   amountOf: (id: string) => `Amount of ${id}`,
   any: "any order",
-  force: "force it in",
-  forceIt: (id: string) => `${id}: force it in`,
-  takeOut: "take it out",
-  picture: "What each account holds at worst, at best, and now",
+  force: "force it",
+  forceIt: (id: string) => `${id}: force it`,
+  takeOut: "undo",
+  picture: "Each account’s lowest, highest and current balance",
   least: "0",
   most: (limit: number) => `max ${limit}`,
   count: (fit: number, all: number) =>
     fit === all ? `All ${all} need no lock.` : `${fit} of ${all} need no lock.`,
   low: (id: string, account: string, by: number, fits: number) =>
-    `${id} has to wait: ${account} could fall ${by} below zero. ${fits > 0 ? `Up to ${fits} would fit.` : ""}`,
+    `${id} is deferred: ${account} could fall ${by} below zero. ${fits > 0 ? `Up to ${fits} would fit.` : ""}`,
   high: (id: string, account: string, by: number, fits: number) =>
-    `${id} has to wait: ${account} could hold ${by} too much. ${fits > 0 ? `Up to ${fits} would fit.` : ""}`,
+    `${id} is deferred: ${account} could exceed its cap by ${by}. ${fits > 0 ? `Up to ${fits} would fit.` : ""}`,
   broken: (order: string, account: string, balance: string): readonly [string, string] => [
     `${account} is at ${balance}.`,
-    `This order does it: ${order}. A lock is there for this one.`,
+    `It happens in this order: ${order}. This transfer does need a lock.`,
   ],
-  proof: "The solver gave these verdicts when this site was built.",
-  run: "The run",
+  proof: "The solver computed these verdicts when this site was built.",
+  run: "View the run",
 };
 
 export type NoLockWords = typeof en;

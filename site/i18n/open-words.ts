@@ -1,20 +1,20 @@
 const en = {
   open: (size: string) => `Open PostgreSQL in this tab (${size})`,
-  weighs: (size: string) => `Opening it loads ${size}. On a phone you may want to wait for Wi-Fi.`,
+  weighs: (size: string) => `This downloads ${size}. On a phone, you may want to wait for Wi-Fi.`,
   repeats: (count: number) =>
-    `This tab has kept ${count === 1 ? "one step" : `${count} steps`} of yours; opening repeats them.`,
+    `This tab has ${count === 1 ? "one saved step" : `${count} saved steps`}, which will be replayed.`,
   progress: "Loading PostgreSQL",
   loading: "Loading PostgreSQL…",
   loaded: (received: string, total: string) => `${received} of ${total}`,
   starting: "Starting the database…",
-  migrating: "Making the tables…",
+  migrating: "Creating the tables…",
   stopped: "Stopped. Nothing is running in this tab.",
   stalled: (seconds: number) =>
-    `Nothing arrived for ${seconds} seconds. Check the connection and press the button again; the browser keeps the files that arrived.`,
+    `The download stalled for ${seconds} seconds. Check your connection and try again; completed files are cached.`,
   slow: (seconds: number) =>
-    `The database did not start within ${seconds} seconds. Close other tabs and try again, or use another device; you can read the whole page without it.`,
+    `The database did not start within ${seconds} seconds. Close other tabs and try again, or use another device. The rest of the page works without it.`,
   broken: (message: string) =>
-    `The database could not be opened: ${message}. Load the page again; if that does not help, this browser may be too old for it, or may not be allowed to run WebAssembly.`,
+    `The database could not be opened: ${message}. Reload the page. If that does not help, this browser may be too old or may have WebAssembly disabled.`,
 };
 
 const ja: typeof en = {

@@ -43,55 +43,56 @@ const deed = (starts: string, did: string, nothing = did): StatementWords => ({
 const en: OrderWords = {
   fail: (broken, all) => `${broken} of ${all} fail`,
   ways: "How the relay reads new rows",
-  steps: "What happens, in this order",
-  mustWait: "must wait",
+  steps: "Steps, in execution order",
+  mustWait: "blocked",
   next: ", then ",
-  right: "Right.",
+  right: "Correct.",
   kept: [
-    "Nothing is delivered yet, and nothing is lost: the next look finds it.",
-    "One event is delivered. What comes later is found at the next look.",
-    "Both are delivered, in order.",
+    "Nothing is delivered yet, and nothing is lost: the next poll picks up the events.",
+    "One event is delivered. The next poll picks up any later one.",
+    "Both events are delivered, in order.",
   ],
-  drag: "Drag through all the orders",
+  drag: "Drag through all interleavings",
   place: (at, all) => `${at} of ${all}`,
-  placeTold: (at, all, isBroken) => `order ${at} of ${all}: ${isBroken ? "fails" : "right"}`,
-  proof: "PostgreSQL ran every one of these orders when this site was built.",
-  answers: "Its answers",
+  placeTold: (at, all, isBroken) =>
+    `interleaving ${at} of ${all}: ${isBroken ? "fails" : "passes"}`,
+  proof: "PostgreSQL ran every one of these interleavings when this site was built.",
+  answers: "Runs",
   stories: {
     "relay-by-number": {
-      way: "The relay reads every row above the last number it saw",
+      way: "The relay reads every row above the last ID it saw",
       names: ["Asha", "Ben", "relay"],
       deeds: [
-        deed("insert into events", "takes number #"),
+        deed("insert into events", "takes ID #"),
         deed("insert into delivered", "delivers #", "finds nothing"),
         deed("commit", "commits"),
       ],
-      broken: "Lost.",
+      broken: "An event is lost.",
       why: (numbers) => {
         const [low, high] = numbers.toSorted();
-        return `The relay has seen number ${high}. Number ${low} appears later, and the relay never looks below ${high} again.`;
+        return `The relay has seen ID ${high}. ID ${low} commits later, and the relay never reads below ${high} again.`;
       },
-      missed: (number) => `${number} appears, never read`,
+      missed: (number) => `commits ${number}, never read`,
     },
     "relay-below-watermark": {
-      way: "The usual fix: it reads only rows older than every open transaction",
+      way: "The usual fix: read only rows below the xmin watermark",
       names: ["expense", "correction", "relay"],
       deeds: [
-        deed("insert into requests", "takes id #"),
+        deed("insert into requests", "takes ID #"),
         deed("select append", "gets the lock", "nothing to correct"),
         deed("insert into delivered", "#", "nothing yet"),
         deed("commit", "commits"),
       ],
       broken: "The correction arrives first.",
       why: ([expense, correction]) =>
-        `It took id ${correction}, then had to wait. The expense took id ${expense} and committed meanwhile. The relay goes by id.`,
+        `It took ID ${correction}, then blocked on the lock. Meanwhile the expense took ID ${expense} and committed. The relay delivers in ID order.`,
     },
     "relay-lock-first": {
-      way: "Each writer also waits for its lock before it takes an id",
+      way: "Each writer also takes its lock before it gets an ID",
       names: ["expense", "correction", "relay"],
       deeds: [
         deed("select pg_advisory", "gets the lock"),
-        deed("insert into events", "takes id #", "nothing to correct"),
+        deed("insert into events", "takes ID #", "nothing to correct"),
         deed("insert into delivered", "#", "nothing yet"),
         deed("commit", "commits"),
       ],

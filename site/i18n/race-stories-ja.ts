@@ -4,7 +4,7 @@ import { ledgerStoriesJa } from "./race-stories-ledger.ts";
 const voucher: RaceStory = {
   deeds: [
     { starts: "select", next: "確認", did: "使用#回", nothing: "使用0回" },
-    { starts: "insert", next: "使う", did: "使う", nothing: "使えない" },
+    { starts: "insert", next: "使用", did: "使用", nothing: "使用不可" },
   ],
   failing: { one: "2回使われる", many: "2回使われます" },
   broken: "2回使われました。",
@@ -14,13 +14,13 @@ const voucher: RaceStory = {
 
 const lastTicket: RaceStory = {
   deeds: [
-    { starts: "select", next: "見る", did: "残り#枚", nothing: "残りなし" },
-    { starts: "update", next: "1枚減らす", did: "1枚減らす", nothing: "減らさない" },
-    { starts: "insert", next: "購入する", did: "購入する", nothing: "買えない" },
+    { starts: "select", next: "在庫を確認", did: "残り#枚", nothing: "残りなし" },
+    { starts: "update", next: "在庫を更新", did: "在庫を更新", nothing: "更新なし" },
+    { starts: "insert", next: "購入", did: "購入", nothing: "購入なし" },
   ],
-  failing: { one: "2人に売れる", many: "2人に売れます" },
-  broken: "2人に売れました。",
-  kept: "1人に売れました。",
+  failing: { one: "二重販売になる", many: "二重販売になります" },
+  broken: "二重販売になりました。",
+  kept: "販売は1件だけです。",
   watched: [
     { column: "products.stock", label: "残り" },
     { column: "orders.buyer", label: "購入者" },
@@ -110,7 +110,7 @@ export const storiesJa: Readonly<Record<string, RaceStory>> = {
   },
   "lost-update": {
     deeds: [
-      { starts: "select", next: "見る", did: "残高#", nothing: "残高なし" },
+      { starts: "select", next: "残高を確認", did: "残高#", nothing: "残高なし" },
       { starts: "update", next: "入金する", did: "入金する", nothing: "更新なし" },
       { starts: "rollback", next: "再試行", did: "再試行", nothing: "再試行" },
     ],

@@ -13,13 +13,13 @@ const same = (starts: string, next: string, nothing = next): StatementWords => (
 
 const deedsEn: readonly StatementWords[] = [
   same("select lock_group", "locks"),
-  same("select outcome", "books it"),
-  same("select place, journal", "books it"),
-  same("select", "looks"),
-  same("insert into expenses", "adds it", "finds it there"),
-  same("insert into expense_versions", "adds it"),
-  same("insert into outbox", "tells it"),
-  same("insert into deliveries", "ticks it off"),
+  same("select outcome", "appends"),
+  same("select place, journal", "appends"),
+  same("select", "reads"),
+  same("insert into expenses", "inserts", "finds it"),
+  same("insert into expense_versions", "adds version"),
+  same("insert into outbox", "emits event"),
+  same("insert into deliveries", "acks"),
   same("insert into diary", "writes"),
 ];
 
@@ -52,23 +52,23 @@ const earlyJa: RaceStory = {
 export const ledgerStoriesEn: Readonly<Record<string, RaceStory>> = {
   "ledger-once": {
     deeds: deedsEn,
-    failing: { one: "records it twice", many: "record it twice" },
+    failing: { one: "records the expense twice", many: "record the expense twice" },
     broken: "Recorded twice.",
     kept: "Recorded once.",
     watched: [{ column: "expense_versions.version", label: "versions" }],
   },
   "ledger-delivered": {
     deeds: deedsEn,
-    failing: { one: "moves the balances twice", many: "move the balances twice" },
-    broken: "The balances moved twice.",
-    kept: "The balances moved once.",
+    failing: { one: "applies the event twice", many: "apply the event twice" },
+    broken: "Applied twice.",
+    kept: "Applied once.",
     watched: [{ column: "balances.amount_minor", label: "balances" }],
   },
   "ledger-corrected": {
     deeds: deedsEn,
-    failing: { one: "shows half a correction", many: "show half a correction" },
-    broken: "Half a correction.",
-    kept: "One moment.",
+    failing: { one: "exposes a partial correction", many: "expose a partial correction" },
+    broken: "The reader saw a partial correction.",
+    kept: "The reader saw consistent balances.",
     watched: [{ column: "balances.amount_minor", label: "balances" }],
   },
   "ledger-ordered": {

@@ -3,14 +3,14 @@ const stagesEn: Readonly<Record<string, string>> = {
   fetching: "Fetching the inputs and the published result…",
   comparing: "Comparing bytes…",
   loading: "Loading PostgreSQL for this browser…",
-  migrating: "Bringing the new database to the newest schema…",
+  migrating: "Migrating the database…",
   compile: "Compiling the sources…",
   read: "Reading the batch…",
   decide: "Deciding…",
   replay: "Replaying through the handlers…",
-  unfold: "Unfolding the programs into steps…",
+  unfold: "Splitting the programs into steps…",
   explore: "Exploring the interleavings…",
-  judge: "Judging the properties…",
+  judge: "Checking the properties…",
   test: "Running the tests…",
   result: "Writing the result…",
 };
@@ -24,32 +24,32 @@ const en = {
   bad: "different",
   unknown: "unknown",
   equal: (name: string, bytes: number) =>
-    `This browser wrote the same ${bytes} bytes as the published ${name}.`,
+    `The output matches the published ${name} byte for byte (${bytes} bytes).`,
   differs: (name: string, offset: number) =>
-    `This browser wrote other bytes than the published ${name}. The first difference is at byte ${offset}.`,
+    `The output differs from the published ${name}, starting at byte ${offset}.`,
   pointer: (pointer: string, before: string, after: string) =>
-    `At ${pointer === "" ? "the top" : pointer}: published ${before}, here ${after}.`,
+    `At ${pointer === "" ? "the root" : pointer}: published ${before}, here ${after}.`,
   absent: "nothing",
   deployed: "published",
   here: "here",
   digest: "SHA-256",
-  saveDeployed: (name: string) => `Save the published ${name}`,
-  saveHere: (name: string) => `Save the ${name} written here`,
+  saveDeployed: (name: string) => `Download the published ${name}`,
+  saveHere: (name: string) => `Download this browser’s ${name}`,
   served: (files: number) =>
-    `All ${files} files that this host serves for the run are what the build made.`,
-  servedOther: (name: string) => `What this host serves as ${name} is not what the build made.`,
+    `All ${files} files that this host serves for the run match the build.`,
+  servedOther: (name: string) => `The ${name} that this host serves does not match the build.`,
   built: "built",
   exitOther: (expected: number, got: number) =>
-    `It ended with exit status ${got} here; the published run ended with ${expected}.`,
-  notWritten: (name: string) => `It wrote no ${name} here.`,
+    `The exit code was ${got} here, but ${expected} in the published run.`,
+  notWritten: (name: string) => `The rerun did not produce ${name}.`,
   tookTooLong: (seconds: number) =>
-    `No answer within ${seconds} seconds, so nothing is claimed. Try again, or paste the command above.`,
-  stopped: "Stopped before there was an answer, so nothing is claimed.",
+    `Timed out after ${seconds} seconds, so there is no verdict. Try again, or run the command above on your machine.`,
+  stopped: "Stopped before the run finished, so there is no verdict.",
   broken: (message: string) =>
-    `The program could not run in this browser, so nothing is claimed: ${message}`,
+    `The program could not run in this browser, so there is no verdict: ${message}`,
   unreachable: (message: string) =>
-    `The files could not be fetched, so nothing is claimed: ${message}`,
-  insecure: (why: string) => `${why} So nothing is claimed.`,
+    `The files could not be fetched, so there is no verdict: ${message}`,
+  insecure: (why: string) => `${why} There is no verdict.`,
 };
 
 const ja: typeof en = {
@@ -64,7 +64,7 @@ const ja: typeof en = {
     compile: "ソースをコンパイルしています…",
     read: "バッチを読んでいます…",
     decide: "判定しています…",
-    replay: "ハンドラーで追試しています…",
+    replay: "ハンドラーでリプレイしています…",
     unfold: "プログラムをステップに展開しています…",
     explore: "インターリービングを調べています…",
     judge: "性質を判定しています…",

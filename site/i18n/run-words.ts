@@ -11,12 +11,12 @@ const en = {
     edited: "edited",
   } satisfies Record<Verdict, string>,
   meanings: {
-    good: "It wrote the accepted bytes again.",
-    bad: "It wrote something other than the accepted result.",
-    fail: "It did not end as declared.",
-    unknown: "It ran, and no result has been accepted to compare with.",
-    unavailable: "This machine lacks what the run needs. You see the accepted result.",
-    edited: "Its sources have changed, and the new result is not accepted yet.",
+    good: "The output matches the accepted result byte for byte.",
+    bad: "The output differs from the accepted result.",
+    fail: "The run did not finish as declared.",
+    unknown: "The run finished, but it has no accepted result yet.",
+    unavailable: "The build machine lacks a requirement of this run. The accepted result is shown.",
+    edited: "The inputs have changed, and the new result is not accepted yet.",
   } satisfies Record<Verdict, string>,
   sandbox: "Sandbox",
   sandboxes: {
@@ -32,7 +32,7 @@ const en = {
   command: "Command",
   verdict: "Verdict",
   exit: (code: number) => `exit ${code}`,
-  standIn: "In the folder",
+  standIn: "Directory",
   raw: "raw",
   rawOf: (name: string) => `raw ${name}`,
   ownPage: "page",
@@ -41,11 +41,11 @@ const en = {
   inputsHelp: "The program ran in a directory that contained only these files.",
   outputs: "Outputs",
   outputsHelp: "The program wrote these files. Numbers on other pages come from them.",
-  asTree: "As a tree",
-  asText: "As text",
+  asTree: "Tree view",
+  asText: "Text view",
   stdout: "Standard output",
   stderr: "Standard error",
-  nothing: "Nothing was written.",
+  nothing: "No output.",
   digest: "SHA-256",
   size: (bytes: number) => `${bytes} bytes`,
   schema: "schema",
@@ -53,34 +53,36 @@ const en = {
   shownOn: "Shown on",
   runYourself: "Run it yourself",
   rerunAnywhere:
-    "This line repeats the run on any machine with Node and npm, and says whether the bytes are the same:",
-  rerunNeedsServer: "It needs PostgreSQL 15 or newer there.",
-  installProgram: (program: string) => `This line installs ${program}:`,
+    "This command repeats the run and compares its output with the published result. It needs Node and npm.",
+  rerunNeedsServer: "This run also needs PostgreSQL 15 or newer.",
+  installProgram: (program: string) => `To install ${program}:`,
   getPrograms:
-    "You need Git, Node and npm. In a clone of the repository, these lines make its programs available:",
-  copyRepository: "The inputs and the sources are in the repository:",
-  thenPaste: "In a clone of the repository, paste the command in the folder that is named with it.",
+    "You need Git, Node and npm. Run these commands in a clone of the repository to put its programs on your PATH:",
+  copyRepository: "The inputs and the source code are in the repository:",
+  thenPaste: "Then run the command from the directory shown.",
   howToGet: (program: string) => `How to get ${program}`,
-  expectExit: (code: number) => `It should end with exit status ${code}.`,
-  findings: "What was found",
+  expectExit: (code: number) => `Expected exit code: ${code}.`,
+  findings: "Findings",
   more: (count: number) => `and ${count} more`,
   accepted: "accepted",
-  actual: "now",
-  openRun: "everything about this run",
+  actual: "actual",
+  openRun: "run details",
   runHere: "run it here",
   needsScript:
-    "This page needs JavaScript to repeat the run in your browser. The command does the same on your machine.",
+    "Rerunning in the browser requires JavaScript. You can run the same command on your machine.",
   lines: (first: number, last: number) =>
     first === last ? `line ${first}` : `lines ${first} to ${last}`,
   origins: {
     title: "Where the numbers come from",
-    lede: "Each number of this page, with the line that says it.",
+    lede: "Each number on this page, with the output line that it comes from.",
     value: "is the value of",
     length: "is the number of entries in",
-    operation: (id: string) => `The batch asks for ${id} at`,
-    row: (name: string) => `The specification says what a ${name} changes at`,
+    operation: (id: string) => `The batch defines ${id} at`,
+    row: (name: string) => `The spec declares the effects of ${name} at`,
     from: "Inputs:",
   },
+  withoutRepository:
+    "To run the command itself, download its inputs and keep their relative paths.",
 };
 
 const ja: typeof en = {
@@ -142,8 +144,7 @@ const ja: typeof en = {
   getPrograms:
     "Git、Node、npmが必要です。リポジトリをクローンし、次の行を実行すると、プログラムを使えるようになります。",
   copyRepository: "入力とソースはリポジトリにあります。",
-  thenPaste:
-    "クローンしたリポジトリで、コマンドに添えてあるフォルダーに移動し、コマンドを貼り付けてください。",
+  thenPaste: "コマンドは、添えてあるディレクトリで実行してください。",
   howToGet: (program) => `${program} の入手方法`,
   expectExit: (code) => `終了コードは ${code} になるはずです。`,
   findings: "見つかったこと",
@@ -164,6 +165,7 @@ const ja: typeof en = {
     row: (name) => `仕様の${name}の行：`,
     from: "入力：",
   },
+  withoutRepository: "コマンド自体を実行するには、入力を同じ相対パスでダウンロードしてください。",
 };
 
 export const runWords = { en, ja };

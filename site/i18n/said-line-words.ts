@@ -1,9 +1,9 @@
 const en = {
-  title: "Where this number is written",
+  title: "Source of this number",
   printed: "The run printed:",
   wrote: (file: string) => `The run wrote to ${file}:`,
   entries: (count: string) => `The list has ${count} entries.`,
-  run: "Everything about this run",
+  run: "Run details",
   close: "Close",
 };
 

@@ -1,13 +1,12 @@
 const en = {
-  description: (path: string) =>
-    `${path}, line by line, with its digest and the runs that read it.`,
-  readBy: "Read by",
+  description: (path: string) => `The source of ${path}, with its digest and the runs that use it.`,
+  readBy: "Used by",
   notRead:
-    "No run was given this file: it is part of the programs, and an article quotes it as it stood when this site was built.",
+    "This file is not an input of any run. It is program source that an article quotes, shown as of this build.",
   lineCount: (count: number) => (count === 1 ? "1 line" : `${count} lines`),
   copy: "Copy the file",
   copied: "Copied.",
-  notCopied: "The browser would not copy it.",
+  notCopied: "The browser blocked clipboard access.",
 };
 
 const ja: typeof en = {

@@ -1,7 +1,7 @@
 const en = {
   stop: "Stop",
-  noReason: "it gave no reason",
-  tookTooLong: (seconds: number) => `No answer within ${seconds} seconds.`,
+  noReason: "no reason given",
+  tookTooLong: (seconds: number) => `Timed out after ${seconds} seconds.`,
 };
 
 const ja: typeof en = {

@@ -18,16 +18,30 @@ const accepted = ["escrow/admission.json", "parity/admission-parity.json"].map((
 const plain = (of: Sentence) =>
   of.map((part) => (typeof part === "string" ? part : part.strong)).join("");
 
-test("the page says of a refusal what the command line says, and sets off the rule", () => {
+test("a deferral is explained in the command line's sentences, with the invariant in bold", () => {
   const { why } = admissionWords.en;
   for (const admission of accepted) {
     for (const operation of admission.operations) {
       const said = why(operation, admission);
-      expect(said.map(plain)).toEqual(sentencesOf(operation, admission));
+      const printed = sentencesOf(operation, admission);
+      const isRange = (it: string) => it.includes("is admitted only if");
+      expect(printed).toEqual(expect.arrayContaining(said.map(plain)));
+      expect(said.map(plain)).toEqual(expect.arrayContaining(printed.filter((it) => !isRange(it))));
       if (operation.verdict === "deferred") expect(htmlOf(said.map(sentence))).toContain("<b>");
     }
   }
 });
+
+test.for(["en", "ja"] as const)(
+  "a deferral in %s states the largest admissible amount once",
+  (language) => {
+    const [admission] = accepted;
+    const t4 = admission?.operations.find(({ id }) => id === "t4");
+    if (admission === undefined || t4 === undefined) throw new Error("the sample has no t4");
+    const text = admissionWords[language].why(t4, admission).map(plain).join(" ");
+    expect(text.match(/at most 70|70 以下/g)).toHaveLength(1);
+  },
+);
 
 test("parts are set off wherever they stand, and what is not there is passed over", () => {
   expect(emphasised("b of a and b", ["a", "b", "", "c"])).toEqual([

@@ -15,6 +15,12 @@ type Reader = {
   readonly models?: readonly Model[];
 };
 
+/** Sizes that only have a budget. Their baseline, the whole site, says nothing about them. */
+const withoutBaseline: ReadonlySet<string> = new Set([
+  "site/weight-reading",
+  "site/weight-scripts",
+]);
+
 /** Renders a row for each figure, with its measurement, reference and target. */
 export function benchmarkTable(
   title: string,
@@ -48,6 +54,8 @@ function row(figure: BenchmarkFigure, { language, words, models = [] }: Reader):
   const { id, title, better, reference, target, outcome } = figure;
   const unit = unitName(figure.unit, language);
   const measured = outcome.status === "measured" ? outcome : undefined;
+  const hasBaseline = !withoutBaseline.has(id);
+  const compared = hasBaseline ? measured : undefined;
   const links = models
     .filter(({ figures }) => figures.includes(id))
     .map(({ name, href }) => [" · ", element("a", { href }, name)]);
@@ -63,11 +71,19 @@ function row(figure: BenchmarkFigure, { language, words, models = [] }: Reader):
       "th",
       { scope: "row", role: "rowheader" },
       codeInText(title[language]),
-      element("span", { class: "beside" }, words.beside, codeInText(reference[language]), links),
+      " ",
+      element(
+        "a",
+        { class: "permalink", href: `#${figureAnchor(id)}`, "aria-label": words.linkTo(id) },
+        "#",
+      ),
+      hasBaseline
+        ? element("span", { class: "beside" }, words.beside, codeInText(reference[language]), links)
+        : undefined,
     ),
     cell(columns.measured, measured && amountIn(unit, measured.value.median), rounds),
-    cell(columns.reference, measured && amountIn(unit, measured.reference.median)),
-    cell(columns.ratio, measured && ratioWithRange(measured, words)),
+    cell(columns.reference, compared && amountIn(unit, compared.reference.median)),
+    cell(columns.ratio, compared && ratioWithRange(compared, words)),
     element(
       "td",
       { role: "cell", "data-column": columns.target },

@@ -39,7 +39,7 @@ function rowsOf(journal: BookJournal, { book, group, language, remarks }: Journa
     "th",
     { scope: "rowgroup", colspan: 5 },
     [element("span", { class: "sequence" }, String(sequence)), " "],
-    [element("b", {}, words.journals[kind]), title === null ? "" : ` · ${title}`],
+    [element("b", {}, words.journals[kind]), title === null ? "" : ` · ${words.title(title)}`],
     element("span", { class: "soft" }, details, element("br"), element("code", {}, key)),
   );
   const rows = postings.map(({ member, kind: posted, currency, minor }) =>

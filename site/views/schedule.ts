@@ -63,7 +63,7 @@ export function scheduleView(view: ScheduleView): MarkupElement {
 }
 
 /** Renders a schedule as lanes alone. */
-export function scheduleLanes(view: ScheduleView): Markup {
+function scheduleLanes(view: ScheduleView): Markup {
   const { schedule, words, elsewhere } = view;
   return lanesPicture(lanesIn(view), {
     words,

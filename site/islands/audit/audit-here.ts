@@ -2,7 +2,15 @@ import { auditWords } from "../../i18n/audit-words.ts";
 import { forgeWords } from "../../i18n/forge-words.ts";
 import { seriesOfRuns } from "../rerun/run-in-worker.ts";
 import { defineWidget, pageLanguage } from "../widget/define.ts";
-import { buttonRow, element, fill, say, statusArea, verdictLine } from "../widget/elements.ts";
+import {
+  button,
+  buttonRow,
+  element,
+  fill,
+  say,
+  statusArea,
+  verdictLine,
+} from "../widget/elements.ts";
 import { messageOf } from "../widget/failure.ts";
 import { insecureReason } from "../widget/secure-origin.ts";
 import { createTask, progressMeter } from "../widget/task.ts";
@@ -11,7 +19,7 @@ import { type CheckOptions, checkAll } from "./check.ts";
 import { optionsForm } from "./options-form.ts";
 import { type EditField, editField } from "./own-edit.ts";
 import { reportParts } from "./report-parts.ts";
-import { unavailableBecause } from "./rows.ts";
+import { isSkipped, unavailableBecause } from "./rows.ts";
 import { summaryOf } from "./summary.ts";
 import { auditTable } from "./table.ts";
 
@@ -34,14 +42,35 @@ defineWidget("audit-here", (host) => {
     found: element("div", "found"),
   };
   const form = optionsForm(sourceEditor(base));
-  const { go, stop } = createTask(words.go, async (stopped) => {
+  const { go, stop, run } = createTask(words.go, async (stopped) => {
     const options = form.read();
     if (options === undefined) return;
-    await check(options, stopped, state);
+    offer.hidden = true;
+    const hasSkipped = await check(options, stopped, state);
+    offer.hidden = !hasSkipped;
     state.meter.host.hidden = true;
     go.textContent = words.again;
   });
-  fill(host, buttonRow(go, stop), state.meter.host, state.status, form.host, state.found);
+  const offer = button(
+    words.runSkipped(form.databaseSize),
+    { class: "skipped", hidden: true },
+    () => {
+      form.includeDatabase();
+      go.focus();
+      void run();
+    },
+  );
+  const notice = element("p", "soft", words.expect);
+  fill(
+    host,
+    buttonRow(go, stop),
+    notice,
+    state.meter.host,
+    state.status,
+    offer,
+    form.host,
+    state.found,
+  );
 });
 
 type AuditState = {
@@ -54,12 +83,17 @@ type AuditState = {
   readonly found: HTMLElement;
 };
 
-async function check(options: CheckOptions, stopped: AbortSignal, state: AuditState) {
+/** Runs the audit and shows its report. Returns whether it skipped runs that need the database. */
+async function check(
+  options: CheckOptions,
+  stopped: AbortSignal,
+  state: AuditState,
+): Promise<boolean> {
   const { base, titles, status, meter, found } = state;
   fill(found);
   const refused = insecureReason();
   say(status, refused ?? words.starting);
-  if (refused !== undefined) return;
+  if (refused !== undefined) return false;
   const { run, end } = seriesOfRuns();
   try {
     const module = await loadAudit(base);
@@ -87,8 +121,10 @@ async function check(options: CheckOptions, stopped: AbortSignal, state: AuditSt
     const text = [words.done(mark), ...sentences, ...byReader].join(words.betweenSentences);
     fill(status, verdictLine(mark, words.marks[mark], text));
     found.append(...reportParts(checked, module));
+    return [...checked.runs.values()].some(isSkipped);
   } catch (problem) {
     fill(status, verdictLine("unknown", words.marks.unknown, words.noProgram(messageOf(problem))));
+    return false;
   } finally {
     end();
   }

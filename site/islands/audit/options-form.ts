@@ -36,7 +36,10 @@ export function optionsForm(edit: EditField) {
       forged: forgedFile(),
     };
   };
-  return { host, read };
+  const includeDatabase = (): void => {
+    database.checked = true;
+  };
+  return { host, read, includeDatabase, databaseSize: size };
 }
 
 function digestIn(input: HTMLInputElement): string | undefined {

@@ -121,6 +121,11 @@ export function judgeRun(plan: RerunPlan, result: RerunResult): RunVerdict {
   return isAsExpected ? { mark: "good" } : { mark: "bad", result };
 }
 
+/** Returns whether a run could be rerun in the browser, but the reader has not included the database. */
+export function isSkipped(verdict: RunVerdict): boolean {
+  return verdict.mark === "unavailable" && verdict.needs === "database";
+}
+
 /** Returns the most severe of the marks. */
 export function worst(marks: readonly Mark[]): Mark {
   const order: readonly Mark[] = ["bad", "unknown", "edited", "good", "unavailable"];

@@ -2,7 +2,7 @@ import type { AuditWords } from "../../i18n/audit-words.ts";
 import type { RerunResult } from "../rerun/rerun.ts";
 import type { AuditModule } from "./audit-module.ts";
 import type { Checked } from "./check.ts";
-import { type Mark, type RunVerdict, worst } from "./rows.ts";
+import { isSkipped, type Mark, type RunVerdict, worst } from "./rows.ts";
 
 /** Returns the verdict over everything, and the sentences that give its reasons. */
 export function summaryOf(
@@ -16,6 +16,8 @@ export function summaryOf(
     ...runs.values(),
   ];
   const count = (mark: Mark) => [...runs.values()].filter((run) => run.mark === mark).length;
+  const skipped = [...runs.values()].filter(isSkipped).length;
+  const unavailable = count("unavailable") - skipped;
   const wrong = report.problems.length;
   const sentences = [
     wrong === 0 ? words.allFilesGood(report.files) : words.filesWrong(wrong),
@@ -23,7 +25,8 @@ export function summaryOf(
     ...(count("bad") > 0 ? [words.runsBad(count("bad"))] : []),
     ...(count("unknown") > 0 ? [words.runsUnknown(count("unknown"))] : []),
     ...(count("edited") > 0 ? [words.runsEdited(count("edited"))] : []),
-    ...(count("unavailable") > 0 ? [words.runsUnavailable(count("unavailable"))] : []),
+    ...(skipped > 0 ? [words.runsSkipped(skipped)] : []),
+    ...(unavailable > 0 ? [words.runsUnavailable(unavailable)] : []),
     ...(isStopped ? [words.stopped] : []),
   ];
   const mark = isStopped
@@ -38,7 +41,7 @@ export function reportText(checked: Checked, module: AuditModule, agent: string)
   const lines = [...checked.runs].map(
     ([id, verdict]) => `${id.padEnd(width)}  ${verdict.mark}${reason(verdict)}`,
   );
-  return `${module.auditText(checked.report)}\nRepeated in ${agent}:\n${lines.join("\n")}\n`;
+  return `${module.auditText(checked.report)}\nRerun in ${agent}:\n${lines.join("\n")}\n`;
 }
 
 /** Formats the report as JSON. */
@@ -58,10 +61,12 @@ function reason(verdict: RunVerdict): string {
     case "good":
       return "";
     case "unavailable":
-      return `: needs a ${verdict.needs} that is not here`;
+      return isSkipped(verdict)
+        ? ": skipped, the database was not included"
+        : `: needs a ${verdict.needs} that is not available in a browser`;
     case "unknown":
       return verdict.otherInputs.length > 0
-        ? `: the host serves another ${verdict.otherInputs.join(", ")}`
+        ? `: the host serves a different ${verdict.otherInputs.join(", ")}`
         : `: ${why(verdict.result)}`;
     case "bad":
     case "edited":

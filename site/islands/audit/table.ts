@@ -7,7 +7,7 @@ import { planOf } from "../rerun/rerun-plan.ts";
 import { pageLanguage, partOf } from "../widget/define.ts";
 import { type Content, element, fill, line } from "../widget/elements.ts";
 import type { AuditProblem, ManifestRow } from "./audit-module.ts";
-import type { FileGroup, RunVerdict, ServedFiles } from "./rows.ts";
+import { type FileGroup, isSkipped, type RunVerdict, type ServedFiles } from "./rows.ts";
 
 const words = auditWords[pageLanguage];
 
@@ -38,7 +38,10 @@ export function auditTable(titles: Readonly<Record<string, string>>) {
     showRun(run: ManifestRow, verdict: RunVerdict): void {
       const to = cells.get(run.id);
       if (to === undefined) return;
-      fill(to.run, mark(verdict.mark, words.marks[verdict.mark]));
+      fill(
+        to.run,
+        mark(verdict.mark, isSkipped(verdict) ? words.skipped : words.marks[verdict.mark]),
+      );
       if ("needs" in verdict) to.run.append(element("span", "needs", words.needs[verdict.needs]));
       to.why.append(...reasons(run, verdict).map(line));
     },

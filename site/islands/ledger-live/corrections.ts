@@ -4,7 +4,7 @@ import { type Choice, field, offer, select } from "../widget/fields.ts";
 import type { ExpenseForm } from "./expense-form.ts";
 import { fieldRow, formPart } from "./layout.ts";
 import type { LedgerState } from "./state.ts";
-import { words } from "./words.ts";
+import { terms, words } from "./words.ts";
 
 /** Creates the form that amends or deletes an expense, or reverses a payment. */
 export function corrections(page: LedgerState, form: ExpenseForm): HTMLElement {
@@ -17,7 +17,7 @@ export function corrections(page: LedgerState, form: ExpenseForm): HTMLElement {
       `${amountText(book, currency, minor)} ${currency}`;
     const versions = present.expenses.map(({ expense: value, title, total, version }) => ({
       value,
-      text: words.version(title, amount(total.minor, total.currency), version),
+      text: words.version(terms.title(title), amount(total.minor, total.currency), version),
     }));
     offer(expenses, orNone(versions));
     const nameOf = (member: string) => memberName(page.group(), member);

@@ -148,7 +148,12 @@ function refusal(message: string): readonly HTMLElement[] {
 }
 
 function appendedLine({ sequence, kind, title, postings }: BookJournal): HTMLElement {
-  const text = words.appended(sequence, terms.journals[kind], title ?? "", postings.length);
+  const text = words.appended(
+    sequence,
+    terms.journals[kind],
+    terms.title(title ?? ""),
+    postings.length,
+  );
   return line([text, " ", journalLink(sequence, words.show)]);
 }
 

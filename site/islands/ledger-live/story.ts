@@ -18,16 +18,15 @@ type Step = (page: LedgerState) => Promise<Outcome>;
 /** Creates the guided steps. Each predicts its outcome and then checks the prediction. */
 export function storyPart(page: LedgerState): HTMLElement {
   const steps = stepNames.map((name) => {
-    const { title, prediction } = words.steps[name];
+    const { title, action: label, prediction } = words.steps[name];
     const { result, action } = actionArea(page);
     const perform = async () => {
       const { lines, asPredicted } = await storySteps[name](page);
       const verdict = asPredicted ? mark("good", words.yes) : mark("bad", words.no);
       return [element("p", "verdict", verdict), lines];
     };
-    const attributes = { "aria-label": `${words.press}: ${title}`, "data-step": name };
     const text = [line(element("b", "", title)), element("p", "soft", prediction)];
-    return element("li", "", text, action(words.press, perform, attributes), result);
+    return element("li", "", text, action(label, perform, { "data-step": name }), result);
   });
   const heading = element("h3", "", words.things);
   return element("section", "story", heading, line(words.thingsIntro), element("ol", "", steps));

@@ -24,13 +24,38 @@ defineWidget("race-here", (host) => {
   // A link elsewhere on the page may choose the level: `data-race="race/doctors" data-level="1"`.
   for (const link of document.querySelectorAll<HTMLElement>("a[data-race]")) {
     const { race, level } = link.dataset;
-    if (race === host.dataset["run"]) link.addEventListener("click", () => act(`level ${level}`));
+    if (race !== host.dataset["run"]) continue;
+    link.addEventListener("click", () => {
+      showCase(host);
+      act(`level ${level}`);
+    });
   }
   const follow = () => {
     const [, run] = /^#r\d+:run=([^&]*)/.exec(location.hash) ?? [];
     const ownRuns = [...host.querySelectorAll("input")].map(({ dataset }) => dataset["run"]);
-    if (run !== undefined && ownRuns.includes(run)) act("follow");
+    if (run !== undefined && ownRuns.includes(run)) {
+      showCase(host);
+      act("follow");
+    }
+    const target = elementNamed(location.hash);
+    if (target !== null && host.closest(".race-case")?.contains(target)) {
+      showCase(host);
+      target.scrollIntoView();
+    }
   };
   addEventListener("hashchange", follow);
   follow();
 });
+
+/** Shows the `.race-case` that contains the player, if there is one, and hides the other cases. */
+function showCase(host: HTMLElement): void {
+  const own = host.closest(".race-case");
+  if (own === null) return;
+  for (const it of document.querySelectorAll(".race-case"))
+    it.classList.toggle("chosen", it === own);
+}
+
+/** Returns the element that a URL fragment names. `:target` is not set yet while the page is loading. */
+function elementNamed(hash: string): HTMLElement | null {
+  return document.getElementById(new URLSearchParams(`id=${hash.slice(1)}`).get("id") ?? "");
+}

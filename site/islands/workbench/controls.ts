@@ -23,10 +23,15 @@ export function controlsIn(host: HTMLElement): Controls {
   const parity = input("parity");
   const choice = (value: string) =>
     partOf<HTMLInputElement>(host, `input[name="batch"][value="${value}"]`);
-  const showShare = () => fill(partOf(host, "output"), `${input("hotShare").value} %`);
+  const showRecipe = () => {
+    partOf<HTMLFieldSetElement>(host, ".recipe").disabled = !choice("generated").checked;
+    fill(partOf(host, "output"), `${input("hotShare").value} %`);
+  };
   const invalid = () =>
-    numberNames.find((it) => wholeIn(input(it).value, ranges[it]) === undefined);
-  showShare();
+    numberNames.find(
+      (it) => input(it).matches(":enabled") && wholeIn(input(it).value, ranges[it]) === undefined,
+    );
+  showRecipe();
   return {
     read: () => {
       if (invalid() !== undefined) return undefined;
@@ -52,21 +57,19 @@ export function controlsIn(host: HTMLElement): Controls {
       }
       parity.checked = isParity;
       input("searchBound").value = String(searchBound);
-      showShare();
+      showRecipe();
     },
     showOwnBatch: (isOwn) => {
       partOf(host, ".own-batch").hidden = !isOwn;
     },
     onBatchChange: (listener) => {
-      for (const name of recipeNames) {
-        input(name).addEventListener("input", () => {
-          choice("generated").checked = true;
-          showShare();
-          listener();
-        });
-      }
+      const changed = () => {
+        showRecipe();
+        listener();
+      };
+      for (const name of recipeNames) input(name).addEventListener("input", changed);
       for (const value of ["sample", "generated"]) {
-        choice(value).addEventListener("change", listener);
+        choice(value).addEventListener("change", changed);
       }
     },
   };

@@ -130,6 +130,8 @@ async function showEditor({ panel, status, button, published }: WorkbenchState, 
     else panel.close();
     button("editor").setAttribute("aria-expanded", String(isShown));
     button("editor").textContent = isShown ? words.closeEditor : words.openEditor;
+    // The buttons, the verdict and the editor share this element, and fit on one screen.
+    if (isShown) status.parentElement?.scrollIntoView({ block: "start" });
   } catch (problem) {
     say(status, words.editorBroken(messageOf(problem)));
   }

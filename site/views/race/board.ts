@@ -64,7 +64,7 @@ function player({ shown, state }: Moment, standing: Standing, who: number, use: 
     const { statement } = standing.turn;
     const says = [
       name,
-      ` ${wordsFor(shown, statement).next}`,
+      `${words.afterName}${wordsFor(shown, statement).next}`,
       " ",
       element("code", {}, statement.text),
     ];
@@ -73,7 +73,7 @@ function player({ shown, state }: Moment, standing: Standing, who: number, use: 
       : element("p", { class: "go" }, says);
   }
   const told = { waits: words.waiting, refused: words.wasRefused, done: words.isDone };
-  const says = [name, ` ${told[standing.tag]}`];
+  const says = [name, `${words.afterName}${told[standing.tag]}`];
   // A disabled button stays in place, so that it keeps the focus.
   return use === "played" && state.choices.length > 0
     ? element(

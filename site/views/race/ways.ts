@@ -93,9 +93,10 @@ function strip(moment: Moment, all: bigint, use: Use): Markup {
   const { words } = shown;
   const ends = endingsFrom(shown.race, start);
   const bars = ends.flatMap((broken, at) => (broken ? [`M${at} 0h1v10h-1z`] : [])).join("");
+  const title = words.slider(String(all), ends.includes(true));
   const now = Number(orders.firstWith(state.choices));
   return [
-    element("p", {}, words.slider(String(all))),
+    element("p", {}, title),
     element(
       "svg",
       {
@@ -115,7 +116,7 @@ function strip(moment: Moment, all: bigint, use: Use): Markup {
           max: String(ends.length - 1),
           value: String(now),
           "data-does": "order",
-          "aria-label": words.slider(String(all)),
+          "aria-label": title,
         }),
   ];
 }
