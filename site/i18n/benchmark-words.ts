@@ -78,9 +78,9 @@ const en = {
     admission:
       "The solver parses a batch, decides it, explains each deferral and replays the result. The greedy baseline is a lower bound: it starts from parsed numbers, and neither explains nor replays.",
     interleaving:
-      "Models are compared with SPIN on an equivalent Promela model, and races with running every interleaving.",
+      "Models are compared with SPIN on an equivalent Promela model, and races with running every interleaving. SPIN runs without partial-order reduction and with its default hash table; a smaller table makes it faster on small models.",
     ledger:
-      "Each append is one function call to a PostgreSQL server with durable commits. Journals are spread over 2,000 groups, and pgledger transfers over 50 accounts.",
+      "Each append is one function call to a PostgreSQL server with durable commits. Journals are spread over 2,000 groups and pgledger transfers over 50 accounts, so with several clients pgledger waits for more locks.",
     manifest: "Each run starts in an empty directory, and its outputs are compared byte for byte.",
     site: "Measured in a fresh clone. Sizes are compressed, as served.",
   } satisfies Subjects,
@@ -92,7 +92,7 @@ const en = {
     grows: "growth exponent",
   },
   headlineNote:
-    "Each row compares one of the programs with another tool, or with the usual way to do the same job.",
+    "Each row compares one of the programs with another tool, or with the usual way to do the same job. The sections below describe each setup and its caveats.",
   allTitle: "Targets and remaining results",
   allNote: "Every other result is listed below by subject, including each missed target.",
 };
@@ -173,9 +173,9 @@ const ja: BenchmarkWords = {
     admission:
       "ソルバーはバッチを読み、判定し、見送りの理由を説明し、結果をリプレイします。基準は、数値をすべて事前に与えた単純なループで、説明もリプレイもしません。",
     interleaving:
-      "モデルは Promela で書いた同じモデルの SPIN と、レースはすべての順序の実行と比べます。",
+      "モデルはPromelaで書いた同じモデルのSPINと、レースはすべての順序の実行と比べます。SPINは半順序簡約なし、既定のハッシュテーブルで実行しています。小さいモデルでは、テーブルを小さくするとSPINは速くなります。",
     ledger:
-      "コミットがディスクに書き込まれるPostgreSQLサーバーで計測しました。どの方法も、関数を1回呼び出します。仕訳は2,000グループに、pgledgerの振替は50口座に分散します。",
+      "コミットがディスクに書き込まれるPostgreSQLサーバーで計測しました。どの方法も、関数を1回呼び出します。仕訳は2,000グループに、pgledgerの振替は50口座に分散するため、クライアントが複数の場合はpgledgerのロック待ちが多くなります。",
     manifest: "空のフォルダーで実行し、出力をバイト単位で比べます。",
     site: "新しくクローンしたリポジトリでビルドしました。サイズは、サーバーが送信するときと同じ圧縮後の値です。",
   },
@@ -185,7 +185,8 @@ const ja: BenchmarkWords = {
     asTable: "表で見る",
     grows: "増え方のべき指数",
   },
-  headlineNote: "各行は、ほかのツールや一般的な方法との比較です。",
+  headlineNote:
+    "各行は、ほかのツールや一般的な方法との比較です。計測の条件と注意点は、下の各節にあります。",
   allTitle: "目標とそのほかの結果",
   allNote: "残りの結果は、未達の目標も含め、すべて分野別に示します。",
 };

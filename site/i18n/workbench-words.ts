@@ -25,7 +25,7 @@ const en = {
   count: "operations",
   hotShare: "hot-account share (D)",
   seed: "seed",
-  parity: "parity invariant: D stays even",
+  parity: "parity policy: D stays even",
   searchBound: "search bound",
   edits: "Handler edits",
   edit: {

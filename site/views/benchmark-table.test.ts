@@ -26,8 +26,8 @@ const absent = { status: "unavailable", why: "failed", detail: "it <drifts>" } a
 
 const rows: readonly (readonly [string, BenchmarkFigure, readonly string[], readonly string[]])[] =
   [
-    ["met", figure(measured(true), 10), ["≤ 10 ms", "mark good", ">met<"], ["mark bad", "not met"]],
-    ["not met", figure(measured(false), 9), ["≤ 9 ms", "mark bad", ">not met<"], ["mark good"]],
+    ["met", figure(measured(true), 10), ["≤ 10 ms", "mark good", ">met<"], ["mark bad", "missed"]],
+    ["missed", figure(measured(false), 9), ["≤ 9 ms", "mark bad", ">missed<"], ["mark good"]],
     [
       "without a target",
       figure(measured(null)),
@@ -63,5 +63,5 @@ test("a figure links its own model and no other", () => {
     { name: "b.pml", href: "/b.pml", figures: ["ledger/other"] },
   ];
   const html = htmlOf(benchmarkTable("A table", [figure(absent)], { ...reader, models }));
-  expect(html.match(/<a .*?<\/a>/g)).toEqual(['<a href="/a.pml">a.pml</a>']);
+  expect(html.match(/<a href.*?<\/a>/g)).toEqual(['<a href="/a.pml">a.pml</a>']);
 });

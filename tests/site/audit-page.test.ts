@@ -139,7 +139,7 @@ test("everything is good as built, by keyboard, and the report can be taken alon
   expect(await textOf(unavailable?.id ?? "")).toContain("needs a PostgreSQL server");
   expect(await isFocused("button.go")).toBe(true);
 
-  await page.getByText("Copy it as JSON").press("Enter");
+  await page.getByText("Copy as JSON").press("Enter");
   await page.getByText("Copied.").waitFor();
   const copied = JSON.parse(await page.evaluate(() => navigator.clipboard.readText()));
   expect(copied).toMatchObject({ schema: "receipts.browser-audit/1", files: { problems: [] } });
@@ -169,15 +169,15 @@ test("what the reader types into a published result is found, and called the rea
   await page.goto(`${server.origin}${base}en/audit/`);
   const light = page.locator("forge-file [role=status]");
   const field = page.locator("forge-file textarea");
-  expect(await light.textContent()).toContain("Same as accepted");
+  expect(await light.textContent()).toContain("Matches the accepted result");
   await field.press("x");
-  await expect.poll(() => light.textContent()).toMatch(/^Changed, in line \d+\d+ of 64 digits/);
+  await expect.poll(() => light.textContent()).toMatch(/^Changed on line \d+\d+ of 64 digits/);
   expect(await page.locator("forge-file [data-part=digits] b").count()).toBeGreaterThan(32);
-  await toggle("Pages");
+  await toggle("Include pages");
   expect(await result()).toContain("You changed artifacts/admission/escrow/stdout.txt yourself.");
   expect(await rowsWith("bad")).toEqual(["admission/escrow bad/good"]);
   await page.locator("forge-file button").press("Enter");
-  await expect.poll(() => light.textContent()).toContain("Same as accepted");
+  await expect.poll(() => light.textContent()).toContain("Matches the accepted result");
   expect(await field.evaluate((it) => it === document.activeElement)).toBe(true);
 });
 
@@ -186,11 +186,11 @@ test("without scripts a changed result stands there beside both digests", async 
   await opened.goto(`${server.origin}${base}en/audit/`);
   const picture = opened.locator(".forge > .read");
   expect(await picture.locator("mark").isVisible()).toBe(true);
-  expect(await picture.locator(".light").textContent()).toMatch(/^Changed, in line 2/);
+  expect(await picture.locator(".light").textContent()).toMatch(/^Changed on line 2/);
   expect(await opened.locator("forge-file").isVisible()).toBe(false);
 });
 
-test("the ledger's runs are repeated as well when the reader asks for the database", async () => {
+test("the ledger runs are skipped by default, and one button reruns them", async () => {
   const ledger = manifest.runs.filter(({ browser: island }) => island?.worker === "ledger");
   const [run] = ledger.filter(({ requires }) => requires.length === 0);
   if (run === undefined) throw new Error("no run of the ledger can be repeated in a browser");
@@ -201,16 +201,20 @@ test("the ledger's runs are repeated as well when the reader asks for the databa
     if (request.url().includes("/database/engine")) loaded.push(request.url());
   });
   await page.goto(`${server.origin}${base}en/audit/`);
-  await toggle("Pages");
-  await result();
+  await toggle("Include pages");
+  const first = await result();
+  expect(first).toContain("1 ledger run was skipped");
+  expect(first).not.toContain("cannot run");
   expect(await rowsWith("unavailable")).toEqual([`${run.id} good/unavailable`]);
-  expect(await textOf(run.id)).toContain("tick it above");
+  expect(await textOf(run.id)).toContain("skipped");
   expect(loaded).toEqual([]);
 
   const choice = page.locator("audit-here label.choice", { hasText: "ledger" });
   expect(await choice.textContent()).toMatch(/loads PostgreSQL, \d\.\d MB/);
-  await toggle("ledger");
-  await result();
+  await page.locator("audit-here button.skipped").press("Enter");
+  await page.locator("audit-here .not-checked").waitFor();
+  expect(await choice.locator("input").isChecked()).toBe(true);
+  expect(await page.locator("audit-here button.skipped").isVisible()).toBe(false);
   expect(await rowsWith("good")).toContain(`${run.id} good/good`);
   expect(loaded.length).toBeGreaterThan(0);
 });
@@ -255,7 +259,7 @@ test("what is wrong is told on its own row, and what is not known is no accusati
     route.fulfill({ status: 404, body: "" }),
   );
   await page.goto(`${server.origin}${base}en/audit/`);
-  await toggle("Pages");
+  await toggle("Include pages");
   await page.locator("audit-here input[type=text]").first().fill("0".repeat(64));
   expect(await result()).toContain("Result: bad.");
   // A digest that the reader brings, and an input that the host has changed.
@@ -274,7 +278,9 @@ test("what is wrong is told on its own row, and what is not known is no accusati
   for (const { id } of readers) expect(unknown.get(id)).toBe(`${id} good/unknown`);
   expect(await textOf("schemas")).toContain("missing: schemas/evenly.book-1.json");
   expect(await textOf("ledger/rebuild")).toContain("artifacts/ledger/rebuild/rebuild.json");
-  expect(await textOf("admission/escrow")).toContain("does not serve batch-sample.json");
+  expect(await textOf("admission/escrow")).toContain(
+    "serves a version of batch-sample.json that differs",
+  );
 });
 
 test("an input that the reader changes makes its runs edited, never bad", async () => {
@@ -286,7 +292,7 @@ test("an input that the reader changes makes its runs edited, never bad", async 
   const field = page.locator("audit-here .edit textarea");
   await expect.poll(() => field.inputValue()).toMatch(/^\[/);
   await field.fill((await field.inputValue()).replace(/"amount": "\d+"/, '"amount": "1"'));
-  await toggle("Pages");
+  await toggle("Include pages");
   expect(await result()).toContain("Result: edited.");
   expect(await rowsWith("bad")).toEqual([]);
   const readers = repeatable.filter(({ materials }) =>
@@ -294,7 +300,7 @@ test("an input that the reader changes makes its runs edited, never bad", async 
   );
   expect(await rowsWith("edited")).toEqual(readers.map(({ id }) => `${id} good/edited`));
   expect(await textOf("admission/escrow")).toContain(
-    `You changed ${input}, so nothing is claimed.`,
+    `You edited ${input}, so this run has no verdict.`,
   );
 });
 
@@ -315,7 +321,7 @@ test("one worker repeats all runs, and a run that breaks it costs no other run",
     return route.fulfill({ response: await route.fetch(), body });
   });
   await page.goto(`${server.origin}${base}en/audit/`);
-  await toggle("Pages");
+  await toggle("Include pages");
   await result();
   const [first, ...others] = repeatable.map(({ id }) => id);
   expect(await rowsWith("unknown")).toEqual([`${first} good/unknown`]);
@@ -332,12 +338,12 @@ test("the reader can stop it, and what was not checked is unknown", async () => 
     route.fulfill({ contentType: "text/javascript", body: "onmessage = () => {}" }),
   );
   await page.goto(`${server.origin}${base}en/audit/`);
-  await toggle("Pages");
+  await toggle("Include pages");
   await page.locator("audit-here button.go").press("Enter");
-  await status().getByText("Repeating runs").waitFor();
+  await status().getByText("Rerunning programs").waitFor();
   await page.locator("audit-here button.stop").press("Enter");
   await page.locator("audit-here .not-checked").waitFor();
-  expect(await status().textContent()).toContain("You stopped it");
+  expect(await status().textContent()).toContain("You stopped the audit");
   expect((await rowsWith("unknown")).length).toBe(repeatable.length);
   expect(await isFocused("button.go")).toBe(true);
 });

@@ -46,7 +46,7 @@ describe.each(["en", "ja"] as const)("the page of measurements in %s", (language
 
   test("says what it is not, and is found from the page of what is audited and from every footer", () => {
     expect(html).toContain(`${base}${language}/audit/`);
-    expect(html).toMatch(/the audit does not cover it|監査の対象ではありません/);
+    expect(html).toMatch(/the audit does not cover them|監査の対象ではありません/);
     for (const page of lastingPages().filter((each) =>
       each.address.startsWith(`${base}${language}/`),
     )) {

@@ -42,7 +42,10 @@ async function said(mark: string): Promise<string> {
   return (await status.textContent()) ?? "";
 }
 
+const generate = () => bench().locator("input[name=batch][value=generated]").check();
+
 async function decide(settings: Readonly<Record<string, string>> = {}): Promise<void> {
+  if ("count" in settings) await generate();
   for (const [name, value] of Object.entries(settings)) await control(name).fill(value);
   await button("run").press("Enter");
 }
@@ -72,6 +75,8 @@ describe("the things to try behave as told", () => {
     await button("editor").click();
     await shownLines().waitFor();
     await button("editor").click();
+    expect(await control("count").isDisabled()).toBe(true);
+    await generate();
     await control("count").fill("2");
     await button("editor").click();
     await shownLines().waitFor();
@@ -129,10 +134,22 @@ describe("the things to try behave as told", () => {
     expect(await shownLines().textContent()).not.toContain("§");
   });
 
+  test("the Decide button, the verdict and the whole editor fit a 1280 by 800 window", async () => {
+    page = await freshTab({ viewport: { width: 1280, height: 800 } });
+    await open();
+    await button("credit-twice").press("Enter");
+    await said("inconclusive");
+    for (const part of [button("run"), bench().locator(".said"), bench().locator(".cm-editor")]) {
+      const { top, bottom } = await part.evaluate((it) => it.getBoundingClientRect().toJSON());
+      expect(top).toBeGreaterThanOrEqual(0);
+      expect(bottom).toBeLessThanOrEqual(800);
+    }
+  });
+
   test("without the guard nothing changes", async () => {
     await open();
     await button("delete-the-guard").press("Enter");
-    expect(await said("edited")).toContain("only digests of inputs differ");
+    expect(await said("edited")).toContain("only the input digests differ");
     expect(await said("edited")).toContain("5 admitted, 3 deferred, 0 inconclusive");
   });
 
@@ -149,7 +166,7 @@ describe("the things to try behave as told", () => {
       }).observe(host, { attributes: true, childList: true, subtree: true });
     });
     await decide({ count: "8190" });
-    expect(await said("unknown")).toContain("Stopped before there was an answer");
+    expect(await said("unknown")).toContain("Stopped before the solver finished");
     expect(await button("run").evaluate(isFocused)).toBe(true);
     await decide();
     await results().getByText("The first 100 of 8190 operations:").waitFor();
@@ -215,7 +232,7 @@ describe("the editor", () => {
     await bench().locator(".flaws button", { hasText: "Tr" }).first().waitFor();
     await page.keyboard.press("Escape");
     await page.keyboard.press("Control+z");
-    await bench().getByText("It compiles.").waitFor();
+    await bench().getByText("No problems.").waitFor();
     await page.keyboard.press("F12");
     await expect.poll(() => tab("ledger").getAttribute("aria-selected")).toBe("true");
     expect(await shownLines().evaluate(hasFocusInShadow)).toBe(true);
@@ -305,7 +322,7 @@ describe("a link", () => {
     await decide({ count: "12", hotShare: "80", seed: "5", searchBound: "10" });
     await expect.poll(() => page.url()).toContain("bound=10");
     await button("copy").press("Enter");
-    await bench().getByText("The link is copied").waitFor();
+    await bench().getByText("Link copied").waitFor();
     const link = await page.evaluate(() => navigator.clipboard.readText());
     await page.goto(site.address("icon.svg"));
     await page.goto(link);
@@ -333,8 +350,8 @@ describe("a link", () => {
 
   test.each([
     ["#w9:n=24", "another version"],
-    ["#w1:spec=<img src=x onerror=alert(1)>", "damaged"],
-    ["#w1:n=99999999", "damaged"],
+    ["#w1:spec=<img src=x onerror=alert(1)>", "malformed"],
+    ["#w1:n=99999999", "malformed"],
   ])("that is not one of ours, %s, is told of and does nothing", async (fragment, message) => {
     await open(fragment);
     await bench().getByText(message).waitFor();

@@ -81,9 +81,9 @@ describe.skipIf(!hasFirefox)("in Firefox", () => {
     await click("[data-step=spend]");
     await appears("li:has([data-step=spend]) .verdict ::-p-text(as predicted)");
     expect(await count(".journal-list tbody")).toBe(before + 1);
-    await click("details.part > summary ::-p-text(start over)");
+    await click("details.part > summary ::-p-text(Undo and reset)");
     await click("details.part[open] button ::-p-text(Start over)");
-    await appears("details.part[open] ::-p-text(as it was when you opened it)");
+    await appears("details.part[open] ::-p-text(reset to its initial state)");
     expect(await count(".journal-list tbody")).toBe(before);
   });
 
@@ -113,7 +113,7 @@ describe.skipIf(!hasFirefox)("in Firefox", () => {
     await click("interleave-here button.edit");
     await appears("interleave-here >>> .cm-content");
     await press("interleave-here .lab button.go");
-    await appears("interleave-here [role=status] ::-p-text(the published bytes)");
+    await appears("interleave-here [role=status] ::-p-text(matches the published result)");
     await click("schedule-in-tab button.go");
     await appears("schedule-in-tab .told .mark.good");
   });

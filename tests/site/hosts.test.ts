@@ -71,7 +71,7 @@ describe("over plain http, as in a network of one's own", () => {
   });
 
   test.for([
-    ["en/audit/", "Now check every file"],
+    ["en/audit/", "Audit the whole site"],
     ["en/demos/ledger-live/", "Open PostgreSQL"],
     ["en/runs/admission/escrow/", "Run it"],
     ["en/sources/content/demos/admission/batch-sample.json/", "Copy"],

@@ -77,9 +77,9 @@ test("an address leads to a step, and back one; the handler's line is marked", a
   const page = await open("en", { fragment: "#schedule-interleaving-lost-update:4" });
   const figure = page.locator("#schedule-interleaving-lost-update");
   const { status, now } = scrubOf(figure);
-  await expect.poll(() => status.textContent()).toContain("breaks “no withdrawal is lost”");
+  await expect.poll(() => status.textContent()).toContain("violates “no withdrawal is lost”");
   expect(await page.locator(".line.now").textContent()).toContain("def withdraw(");
-  await figure.getByText("Step back").press("Enter");
+  await figure.getByText("Previous").press("Enter");
   expect(await now.getAttribute("data-step")).toBe("3");
   expect(await status.textContent()).toContain("writes balance = 80");
 });
@@ -108,13 +108,13 @@ function labOf(page: Page) {
     editor,
     press: (name: string) => bench.getByRole("button", { name, exact: true }).press("Enter"),
     fetch: async (): Promise<void> => {
-      await bench.getByRole("button", { name: "Fetch its sources" }).press("Enter");
+      await bench.getByRole("button", { name: "Edit the sources" }).press("Enter");
       await editor.waitFor();
     },
     choose: async (id: string): Promise<void> => {
       await bench.locator("select").selectOption(`interleaving/${id}`);
       await bench.locator("[role=tab]", { hasText: ".json" }).waitFor();
-      await status.getByText("Change what you like").waitFor();
+      await status.getByText("Edit the files").waitFor();
     },
     /** Pastes a text in the place of a whole file. */
     write: async (file: string, text: string): Promise<void> => {
@@ -133,11 +133,11 @@ test("a scenario runs here: the published bytes, then an edit that mends and one
   const page = await open("en");
   const { bench, status, fetch, choose, write, run } = labOf(page);
   await fetch();
-  await run("the published bytes");
-  expect(await status.textContent()).toContain("Broken: no withdrawal is lost.");
+  await run("matches the published result");
+  expect(await status.textContent()).toContain("Violated: no withdrawal is lost.");
   expect(await bench.locator("#schedule-here .turns table:visible").count()).toBe(1);
   await scrubOf(bench.locator("#schedule-here")).slider.press("End");
-  expect(await scrubOf(bench.locator("#schedule-here")).status.textContent()).toContain("breaks");
+  expect(await scrubOf(bench.locator("#schedule-here")).status.textContent()).toContain("violates");
 
   const steps = "  seen <- balance.read().bind()\n  balance.write(seen.sub(amount))\n";
   expect(account).toContain(steps);
@@ -153,7 +153,7 @@ test("a scenario runs here: the published bytes, then an edit that mends and one
   await choose("lost-update-mended");
   const apart = account.replace("transaction(withdraw(amount))", "withdraw(amount)");
   await write("account.bosatsu", apart);
-  await run("Broken: no withdrawal is lost.");
+  await run("Violated: no withdrawal is lost.");
   expect(await status.locator("pre").textContent()).toContain("UnusedImport (lint)");
   // A name of the reader's own is text, whatever it looks like.
   const properties = source("lost-update/account.properties.bosatsu");
@@ -167,7 +167,7 @@ test("the editor underlines what is wrong in handlers and scenario, and tells ty
   const page = await open("en");
   const { bench, editor, fetch, press, write } = labOf(page);
   await fetch();
-  await bench.getByText("It compiles.").waitFor();
+  await bench.getByText("No problems.").waitFor();
   await write("account.bosatsu", account.replace("seen.sub(amount)", "seen.sub(amuont)"));
   await bench.locator(".flaws button", { hasText: "amuont" }).waitFor();
   await expect
@@ -179,8 +179,8 @@ test("the editor underlines what is wrong in handlers and scenario, and tells ty
     .hover();
   await bench.locator(".type-found").waitFor();
   expect(await bench.locator(".type-found").textContent()).toContain("withdraw: Int -> IO[()]");
-  await press("Put the published files back");
-  await bench.getByText("It compiles.").waitFor();
+  await press("Reset to the published files");
+  await bench.getByText("No problems.").waitFor();
   // What is wrong in the question has its place too, and the list leads there.
   const scenario = source("lost-update/apart.json").replace('"withdraw"', '"withdrow"');
   await write("apart.json", scenario);
@@ -203,9 +203,9 @@ test("the address carries demo, edits and step to another page", async () => {
     "account.bosatsu",
     account.replace("transaction(withdraw(amount))", "withdraw(amount)"),
   );
-  await run("Broken: no withdrawal is lost.");
+  await run("Violated: no withdrawal is lost.");
   await scrubOf(bench.locator("#schedule-here")).slider.press("End");
-  await bench.getByRole("button", { name: "Step back" }).press("Enter");
+  await bench.getByRole("button", { name: "Previous" }).press("Enter");
   await expect.poll(() => new URL(page.url()).hash).toMatch(/&step=3&account\.bosatsu=[\w-]+$/);
   const { hash } = new URL(page.url());
   expect(hash).toContain("#i1:demo=interleaving/lost-update-mended&");
@@ -238,7 +238,7 @@ test("the keyboard reaches every control of the demo, in the order in which they
   const page = await open("en");
   const { bench, fetch, run } = labOf(page);
   await fetch();
-  await run("the published bytes");
+  await run("matches the published result");
   for (const part of ["schedule-scrub", "schedule-in-tab", "interleave-here"]) {
     const { stops, ...rest } = await walk(page, part);
     expect(rest, part).toEqual({ missed: [], backward: [], unseen: [], leaves: true });
@@ -254,9 +254,9 @@ test("the keyboard reaches every control of the demo, in the order in which they
   // By space as by Enter, and no further than the ends.
   const { status } = scrubOf(page.locator("figure.schedule").first());
   const first = page.locator("figure.schedule").first();
-  await first.getByRole("button", { name: "Step back" }).press("Enter");
+  await first.getByRole("button", { name: "Previous" }).press("Enter");
   expect(await status.textContent()).toContain("Step 0 of 4");
-  await first.getByRole("button", { name: "Step on" }).press("Space");
+  await first.getByRole("button", { name: "Next" }).press("Space");
   expect(await status.textContent()).toContain("Step 1 of 4");
 });
 
@@ -267,17 +267,17 @@ test("a schedule is taken on PostgreSQL in this tab, beside model and server", a
   const page = await open("en");
   const loaded = requestsFor(page, /\/database\//);
   expect(await page.locator("schedule-in-tab").count()).toBe(onOneConnection);
-  const why = page.getByText("This needs two connections, and PostgreSQL in this tab has one");
+  const why = page.getByText("needs two connections, and PGlite has only one");
   expect(await why.count()).toBe(3);
   expect(await why.first().textContent()).toContain(
-    "at step 2, “second” begins while the transaction of “first” is open",
+    "at step 2, “second” begins while the transaction of “first” is still open",
   );
   const take = async (run: string) => {
     const figure = page.locator(`#schedule-interleaving-${run}`);
     await scrubOf(figure).slider.press("ArrowRight");
     const panel = page.locator(`#schedule-interleaving-${run} ~ schedule-in-tab`).first();
     await panel.getByRole("button", { name: "Run it on PostgreSQL" }).press("Enter");
-    await panel.getByText("did the same as the model").waitFor();
+    await panel.getByText("matched the model").waitFor();
     const steps = Number(await figure.getAttribute("data-steps"));
     // Two further lanes: the server's, and this tab's.
     expect(await figure.locator(".turns table:visible tr:has(.further)").count()).toBe(2);
@@ -312,7 +312,7 @@ test("statements that do otherwise than the model are noticed in this tab", asyn
   const { bench, fetch, choose, write, run } = labOf(page);
   await fetch();
   await choose("check-then-act");
-  await run("the published bytes");
+  await run("matches the published result");
   const figure = bench.locator("#schedule-here");
   // The published bytes, so that what the server did belongs to them.
   expect(await figure.locator(".steps thead th").last().textContent()).toBe("PostgreSQL");
@@ -320,7 +320,7 @@ test("statements that do otherwise than the model are noticed in this tab", asyn
     .replace("key text not null)", "key text not null unique)")
     .replaceAll("not is_paid", "not is_paid on conflict (key) do nothing");
   await write("check-then-act.json", guarded);
-  await run("Broken: nothing is paid twice.");
+  await run("Violated: nothing is paid twice.");
   await bench.getByRole("button", { name: "Run it on PostgreSQL" }).press("Enter");
   await bench.getByText("differs from the model").waitFor();
   expect(await bench.locator(".told").textContent()).toContain(

@@ -83,7 +83,7 @@ describe("an open ledger", () => {
     const bytes = builtBytes("artifacts/ledger/verify-clean/book.json").length;
     const opened = page.locator(".opened");
     expect(await opened.textContent()).toContain(
-      `the same ${bytes} bytes as the published book.json`,
+      `matches the published book.json byte for byte (${bytes} bytes)`,
     );
     expect(await opened.evaluate((it) => it.contains(document.activeElement))).toBe(true);
     expect(await journals().count()).toBe(10);
@@ -123,29 +123,29 @@ describe("an open ledger", () => {
   test("after a reload is what it was, from the steps that the tab kept", async () => {
     const before = await tables();
     await page.reload();
-    expect(await page.locator("ledger-live").textContent()).toContain("This tab has kept");
+    expect(await page.locator("ledger-live").textContent()).toContain("saved steps");
     await open();
     expect(await tables()).toEqual(before);
   });
 
   test("goes back to its beginning", async () => {
-    const over = part("Take back, start over");
+    const over = part("Undo and reset");
     await over.locator("summary").press("Enter");
-    expect(await said(over, "Take the last step back")).toContain("The last step is gone");
-    expect(await said(over, "Start over")).toContain("as it was when you opened it");
-    expect(await over.textContent()).toContain("Steps kept: 0");
+    expect(await said(over, "Undo the last step")).toContain("The last step was undone");
+    expect(await said(over, "Start over")).toContain("reset to its initial state");
+    expect(await over.textContent()).toContain("Saved steps: 0");
     expect(await journals().count()).toBe(10);
   });
 
   test("takes markup for text, in names and in titles", async () => {
-    await part("Record something yourself").locator("> summary").press("Enter");
-    const joining = form("Somebody joins");
+    await part("Record your own events").locator("> summary").press("Enter");
+    const joining = form("New member");
     await joining.locator("input").fill('<img src="x" onerror="alert(1)">');
     expect(await said(joining, "Add the member")).toContain(
-      '<img src="x" onerror="alert(1)"> is a',
+      '<img src="x" onerror="alert(1)"> is now a',
     );
-    const expense = form("An expense");
-    await expense.getByLabel("What for").fill("<script>alert(2)</script>");
+    const expense = form("Expense");
+    await expense.getByLabel("Description").fill("<script>alert(2)</script>");
     await expense.getByLabel("Asha: Paid").fill("1000");
     expect(await said(expense, "Add the expense")).toContain("<script>alert(2)</script>");
     expect(await page.locator("ledger-live :is(img, script)").count()).toBe(0);
@@ -155,130 +155,130 @@ describe("an open ledger", () => {
   });
 
   test("adds expenses in all five ways to share, with several payers, and amends one", async () => {
-    const expense = form("An expense");
-    await expense.getByLabel("What for").fill("Five ways");
+    const expense = form("Expense");
+    await expense.getByLabel("Description").fill("Five ways");
     await expense.getByLabel("Currency").selectOption("KWD");
     await expense.getByLabel("Asha: Paid").fill("10.5");
     await expense.getByLabel("Jonas: Paid").fill("1.5");
     for (const [mode, label, first, second, lines] of [
-      ["equal", "Shares it", "", "", 6],
-      ["exact", "Owes exactly", "4", "8", 4],
-      ["shares", "Shares (a whole number)", "1", "2", 4],
+      ["equal", "Included", "", "", 6],
+      ["exact", "Amount owed", "4", "8", 4],
+      ["shares", "Shares (integer)", "1", "2", 4],
       ["percent", "Percent", "33.3", "66.7", 4],
-      ["adjustments", "Owes this much more", "1", "0", 6],
+      ["adjustments", "Adjustment", "1", "0", 6],
     ] as const) {
-      await expense.getByLabel("Shared").selectOption(mode);
+      await expense.getByLabel("Split").selectOption(mode);
       if (mode !== "equal") {
         await expense.getByLabel(`Jonas: ${label}`).fill(first);
         await expense.getByLabel(`Mika: ${label}`).fill(second);
       }
       expect(await said(expense, "Add the expense"), mode).toMatch(
-        new RegExp(`^Added: journal \\d+, Expense “Five ways”, ${lines} lines\\.`),
+        new RegExp(`^Appended journal \\d+: Expense “Five ways”, ${lines} postings\\.`),
       );
     }
-    const correcting = form("Correct an expense");
-    await correcting.getByRole("button", { name: "Change it in the form" }).press("Enter");
-    expect(await expense.getByLabel("What for").inputValue()).toBe("Rail passes, booked from Pune");
+    const correcting = form("Amend an expense");
+    await correcting.getByRole("button", { name: "Edit in the form" }).press("Enter");
+    expect(await expense.getByLabel("Description").inputValue()).toBe(
+      "Rail passes, booked from Pune",
+    );
     await expense.getByLabel("Asha: Paid").fill("32000.50");
-    expect(await said(expense, "Amend it to version 2")).toMatch(/reversed.*Expense “Rail/);
-    expect(await said(correcting, "Delete it")).toContain("Expense reversed");
-    expect(await said(correcting, "Take it back")).toContain("Payment reversed");
+    expect(await said(expense, "Save as version 2")).toMatch(/reversal.*Expense “Rail/);
+    expect(await said(correcting, "Delete")).toContain("Expense reversal");
+    expect(await said(correcting, "Reverse the payment")).toContain("Payment reversal");
   });
 
   test("says in the program's words why it does not take something", async () => {
-    const expense = form("An expense");
+    const expense = form("Expense");
     await expense.getByLabel("Currency").selectOption("JPY");
-    await expense.getByLabel("Shared").selectOption("exact");
+    await expense.getByLabel("Split").selectOption("exact");
     await expense.getByLabel("Asha: Paid").fill("10.5");
     expect(await said(expense, "Add the expense")).toContain(
-      "Asha: “10.5” is not an amount in JPY, which has 0 decimals.",
+      "Asha: “10.5” is not a valid JPY amount. JPY has 0 decimal places.",
     );
     await expense.getByLabel("Asha: Paid").fill("10");
     await expense.getByLabel("Jonas: Paid").fill("");
-    expect(await said(expense, "Add the expense")).toContain("The program says:");
+    expect(await said(expense, "Add the expense")).toContain("evenly:");
   });
 
   test("shows an event in the outbox until the relay hands it over", async () => {
-    const relay = form("The relay");
-    await relay.getByLabel("delivers events at once").press("Space");
-    const transfer = form("A payment, or a debt forgiven");
+    const relay = form("Relay");
+    await relay.getByLabel("Deliver events immediately").press("Space");
+    const transfer = form("Payment or write-off");
     await transfer.getByLabel("Amount").fill("700");
-    expect(await said(transfer, "Forgive the debt")).toContain("there is no journal yet");
+    expect(await said(transfer, "Write off the debt")).toContain("there is no journal yet");
     const last = page.locator(".outbox tbody tr").last();
-    expect(await last.textContent()).toContain("in the outbox");
-    expect(await said(relay, "Deliver the outbox")).toContain("Events delivered: 1.");
+    expect(await last.textContent()).toContain("pending");
+    expect(await said(relay, "Deliver pending events")).toContain("Events delivered: 1.");
     expect(await last.textContent()).toMatch(/delivered.*write_off:/);
-    await relay.getByLabel("delivers events at once").press("Space");
+    await relay.getByLabel("Deliver events immediately").press("Space");
   });
 
   test("refuses every tampering in the database's own words", async () => {
     const tamper = part("Try to rewrite history");
     await tamper.locator("> summary").press("Enter");
     for (const [name, words] of [
-      ["The application changes an amount", "42501: permission denied for table postings"],
+      ["The application updates an amount", "42501: permission denied for table postings"],
       ["The application deletes a journal", "42501: permission denied for table journals"],
-      ["The application empties the outbox", "42501: permission denied for table outbox"],
-      ["The application switches a guard off", "42501: must be owner of table postings"],
-      ["The application adds a journal that does not add up to zero", "does not cancel out: JPY"],
-      ["The application adds a line to an old journal", "23514: new row for relation"],
-      ["The owner changes an amount", "LG001: postings is append-only: UPDATE is refused"],
+      ["The application truncates the outbox", "42501: permission denied for table outbox"],
+      ["The application disables a trigger", "42501: must be owner of table postings"],
+      ["The application appends an unbalanced journal", "does not cancel out: JPY"],
+      ["The application adds a posting to an old journal", "23514: new row for relation"],
+      ["The owner updates an amount", "LG001: postings is append-only: UPDATE is refused"],
     ] as const) {
       expect(await said(tamper, name)).toContain(words);
     }
   });
 
   test("broken by its owner, is verified, and rebuilt as far as it can be", async () => {
-    const breaking = part("Break it as its owner");
+    const breaking = part("Corrupt it as the owner");
     await breaking.locator("> summary").press("Enter");
-    expect(await said(breaking, "Verify the ledger")).toContain("Nothing was found");
-    await said(breaking, "Throw all balances away");
+    expect(await said(breaking, "Verify the ledger")).toContain("No problems found");
+    await said(breaking, "Delete all balances");
     expect(await page.locator(".ledger-now .balances td").count()).toBe(0);
     expect(await said(breaking, "Verify the ledger")).toMatch(
-      /Checks that found something: 1.*balances that differ.*no row/,
+      /Failed checks: 1.*balances that differ.*no row/,
     );
     expect(await said(breaking, "Rebuild the balances")).toMatch(
-      /postings again.*Nothing was found/,
+      /postings again.*No problems found/,
     );
-    await said(breaking, "Remove a journal from the middle");
+    await said(breaking, "Delete a journal from the middle");
     expect(await said(breaking, "Verify the ledger")).toContain(
-      "journals that were changed after they were written",
+      "journals that break the hash chain",
     );
-    expect(await said(breaking, "Rebuild the balances")).toMatch(
-      /cannot repair.*what is wrong sequence/,
-    );
-    await said(part("Take back, start over"), "Take the last step back");
-    await said(part("Take back, start over"), "Take the last step back");
-    expect(await said(breaking, "Verify the ledger")).toContain("Nothing was found");
+    expect(await said(breaking, "Rebuild the balances")).toMatch(/cannot repair.*problem sequence/);
+    await said(part("Undo and reset"), "Undo the last step");
+    await said(part("Undo and reset"), "Undo the last step");
+    expect(await said(breaking, "Verify the ledger")).toContain("No problems found");
   });
 
   test("answers one statement that reads, and lets nothing else out of the console", async () => {
-    const console = part("Ask the database");
+    const console = part("SQL console");
     await console.locator("> summary").press("Enter");
     for (const [sql, words] of [
       ["select count(*) as n from journals", "Rows: 1."],
       ["select 1; delete from balances", "42601: cannot insert multiple commands"],
       ["delete from balances", "25006: cannot execute DELETE in a read-only transaction"],
-      ["reset role", "The answer has no rows."],
-      ["set session authorization postgres", "The answer has no rows."],
+      ["reset role", "The query returned no rows."],
+      ["set session authorization postgres", "The query returned no rows."],
       ["select current_user as u where current_user = 'ledger_app'", "Rows: 1."],
       ["copy balances to '/tmp/x'", "42501: permission denied to COPY to a file"],
       ["copy balances from stdin", "25006: cannot execute COPY FROM"],
-      ["select * from generate_series(1, 500)", "Rows: 500, the first 200 of them below."],
+      ["select * from generate_series(1, 500)", "Rows: 500 (showing the first 200)."],
       ["selec", "42601: syntax error"],
     ] as const) {
       await console.locator("textarea").fill(sql);
-      expect(await said(console, "Run it"), sql).toContain(words);
+      expect(await said(console, "Run"), sql).toContain(words);
     }
   });
 
   test("is ended with an endless statement, and opened again with every step", async () => {
     const before = await tables();
-    const console = part("Ask the database");
+    const console = part("SQL console");
     await console.locator("textarea").fill("select pg_sleep(86400)");
     await console.locator("textarea").press("Control+Enter");
-    await console.getByRole("button", { name: "Stop it" }).press("Enter");
+    await console.getByRole("button", { name: "Stop" }).press("Enter");
     await console.getByText("you stopped it").waitFor();
-    expect(await console.textContent()).toContain("opened again, and your steps were repeated");
+    expect(await console.textContent()).toContain("restarted, and your steps were replayed");
     expect(await console.locator("button.go").evaluate((it) => it === document.activeElement)).toBe(
       true,
     );
@@ -286,12 +286,12 @@ describe("an open ledger", () => {
   });
 
   test("ends a statement that takes too long by itself", async () => {
-    const console = part("Ask the database");
+    const console = part("SQL console");
     await page.clock.install();
     await console.locator("textarea").fill("select count(*) from generate_series(1, 1e15)");
     await console.locator("textarea").press("Control+Enter");
     await page.clock.fastForward(11_000);
-    await console.getByText("no answer within 10 seconds").waitFor();
+    await console.getByText("timed out after 10 seconds").waitFor();
   });
 
   test("begins anew when it cannot be read after the steps that were kept", async () => {
@@ -302,7 +302,7 @@ describe("an open ledger", () => {
     await page.reload();
     await open();
     expect(await page.locator(".opened").textContent()).toContain(
-      "could not repeat your earlier steps",
+      "earlier steps could not be replayed",
     );
     expect(await journals().count()).toBe(10);
     for (const it of await page.locator(".ledger-page details.part > summary").all())
@@ -317,7 +317,7 @@ describe("an open ledger", () => {
     });
     const { stops, ...rest } = await walk(page, "ledger-live");
     expect(rest).toEqual({ missed: [], backward: [], unseen: [], leaves: true });
-    for (const part of ["button Add the expense", "button Verify the ledger", "button Run it"]) {
+    for (const part of ["button Add the expense", "button Verify the ledger", "button Run"]) {
       expect(stops.join("\n")).toContain(part);
     }
   });
@@ -385,7 +385,7 @@ describe("a ledger that does not open", () => {
     await press();
     await page.locator(".count", { hasText: "MB of" }).waitFor();
     await page.clock.runFor(31_000);
-    await told(/Nothing arrived for 30 seconds/);
+    await told(/stalled for 30 seconds/);
   });
 
   test.each([

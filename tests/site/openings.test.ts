@@ -60,13 +60,15 @@ describe("the orders of the relay", () => {
 
   test("are gone through by keyboard, as many as the model has", async () => {
     const page = await open("en/blog/why-the-watermark/");
-    expect(await page.locator("h1").textContent()).toContain(`${failing} of ${orders} orders`);
+    expect(await page.locator("h1").textContent()).toContain(
+      `${failing} of ${orders} interleavings`,
+    );
     const slider = page.locator("orders-here input[type=range]");
     const says = page.locator("orders-here [data-part=says]");
     expect(await says.textContent()).toContain("The correction arrives first.");
     await slider.press("Home");
-    await expect.poll(() => says.textContent()).toContain("Right.");
-    expect(await slider.getAttribute("aria-valuetext")).toBe(`order 1 of ${orders}: right`);
+    await expect.poll(() => says.textContent()).toContain("Correct.");
+    expect(await slider.getAttribute("aria-valuetext")).toBe(`interleaving 1 of ${orders}: passes`);
     const found: string[] = [];
     for (let at = 1; at < orders; at += 1) {
       await slider.press("ArrowRight");
@@ -74,7 +76,7 @@ describe("the orders of the relay", () => {
     }
     expect(found.filter((it) => it.endsWith("fails"))).toHaveLength(failing);
     await page.locator("orders-here input[type=radio]:checked").press("ArrowLeft");
-    await expect.poll(() => says.textContent()).toContain("Lost.");
+    await expect.poll(() => says.textContent()).toContain("An event is lost.");
     expect(await page.locator("orders-here .wrong").textContent()).toContain("never read");
   });
 
@@ -194,6 +196,8 @@ const before = {
     "いくらかかるか",
   ],
   "en/demos/admission/": ["what-is-asked", "run-it-here", "the-batch-and-its-verdicts"],
+  "en/demos/races/": ["both-doctors-go-home", "a-deposit-disappears", "what-counts-as-an-order"],
+  "en/demos/interleavings/": ["mended-in-one-step", "three-withdrawals-were-not-tried"],
   "en/audit/": ["here", "runs", "since", "elsewhere", "proof"],
 };
 

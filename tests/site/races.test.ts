@@ -51,7 +51,9 @@ describe("the last ticket", () => {
     expect(await does("go 0").evaluate((it) => it === document.activeElement)).toBe(true);
     await page.keyboard.press("Tab");
     await page.keyboard.press("Space");
-    await expect.poll(() => says.textContent()).toMatch(/^Too late\. All \d+ ways to go on/);
+    await expect
+      .poll(() => says.textContent())
+      .toMatch(/^Too late\. All \d+ remaining interleavings/);
     await does("undo").press("Enter");
     expect(await boxes.count()).toBe(1);
     await does("again").press("Enter");
@@ -69,14 +71,14 @@ describe("the last ticket", () => {
     const { race, does, says } = raceIn(page, "last-ticket");
     const fact = race.locator("[data-part=fact]");
     expect(await fact.textContent()).toContain(
-      `${committed.broken} of the ${committed.orders} ways`,
+      `${committed.broken} of the ${committed.orders} interleavings`,
     );
     await does("clearest").press("Enter");
-    await expect.poll(() => says.textContent()).toBe("Sold twice. Nobody got an error.");
+    await expect.poll(() => says.textContent()).toBe("Sold twice. PostgreSQL reported no error.");
     await race.locator("input[type=radio]").nth(0).press("ArrowRight");
     await expect
       .poll(() => fact.textContent())
-      .toContain(`None of the ${repeatable.orders} ways to take turns sells it twice.`);
+      .toContain(`None of the ${repeatable.orders} interleavings sells the ticket twice.`);
     await does("clearest").press("Enter");
     expect(await says.textContent()).toContain("(40001)");
     await does("reveal").press("Enter");
@@ -89,9 +91,9 @@ describe("the last ticket", () => {
     await race.getByLabel("for update").check();
     await expect
       .poll(() => race.locator("[data-part=fact]").textContent())
-      .toBe(`None of the ${locked.orders} ways to take turns sells it twice.`);
+      .toBe(`None of the ${locked.orders} interleavings sells the ticket twice.`);
     for (const go of ["go 0", "go 1"]) await does(go).press("Enter");
-    expect(await says.textContent()).toContain("Ben waits for a lock.");
+    expect(await says.textContent()).toContain("Ben is blocked on a lock.");
     for (const go of ["go 0", "go 0", "go 0"]) await does(go).press("Enter");
     await expect.poll(() => boxes.allTextContents()).toContain("Ben: sees 0");
     await does("link").press("Enter");
@@ -108,7 +110,9 @@ describe("the last ticket", () => {
     async (language) => {
       const page = await open(`${language}/`, { viewport: { width: 390, height: 844 } });
       const { race, does, says } = raceIn(page, "last-ticket");
-      const parts = [page.locator("h1"), race.locator("[data-part=fact]"), does("go 1"), says];
+      const sql = does("go 1").locator("code");
+      const intro = [page.locator(".intro"), page.locator("h1"), race.locator("legend")];
+      const parts = [...intro, race.locator("[data-part=fact]"), sql, says];
       for (const part of parts) {
         const { y, height } = (await part.boundingBox()) ?? { y: 844, height: 1 };
         expect(y + height).toBeLessThanOrEqual(844);
@@ -186,7 +190,7 @@ describe("a link", () => {
       const level = fields.startsWith("level") ? "" : "level=read-committed&";
       const page = await open(`en/demos/races/#r1:run=race/last-ticket&${level}${fields}`);
       const { says, boxes } = raceIn(page, "last-ticket");
-      await expect.poll(() => says.textContent()).toContain("cannot be taken here");
+      await expect.poll(() => says.textContent()).toContain("not valid for this race");
       expect(await boxes.count()).toBe(0);
     },
   );
@@ -197,7 +201,9 @@ test("many orders are a strip to go through by keyboard", async () => {
   const { race, says } = raceIn(page, "outbox");
   const slider = race.locator("input[type=range]");
   await slider.press("End");
-  await expect.poll(() => says.textContent()).toBe("No event is skipped. Nobody got an error.");
+  await expect
+    .poll(() => says.textContent())
+    .toBe("No event is skipped. PostgreSQL reported no error.");
   await slider.press("ArrowLeft");
   expect(await slider.inputValue()).toBe(String(Number(await slider.getAttribute("max")) - 1));
 });
@@ -213,12 +219,25 @@ test("a cell of the table of anomalies plays that anomaly at that level", async 
   const said = (await cell.textContent()) ?? "";
   expect(await race.locator("[data-part=fact]").textContent()).toContain(said.split(" of ")[0]);
   expect(await race.evaluate((it) => it.getBoundingClientRect().top)).toBeLessThan(900);
+  expect(await page.locator("race-here:visible").count()).toBe(1);
 });
+
+test.for(["#otv-observed-transaction-vanishes", "#r1:run=race/otv&level=serializable&turns=0"])(
+  "the link %s shows only that anomaly, and does not promise failures where there are none",
+  async (fragment) => {
+    const page = await open(`en/demos/anomalies/${fragment}`);
+    const shown = page.locator("race-here:visible");
+    await expect.poll(() => shown.getAttribute("data-run")).toBe("race/otv");
+    expect(await shown.locator("[data-part=ways] p").textContent()).toContain("None fails.");
+  },
+);
 
 test("without scripts the clearest order stands there, finished, and nothing can be pressed", async () => {
   const page = await open("en/", { javaScriptEnabled: false });
   const picture = page.locator(".race .read");
-  expect(await picture.locator(".says").textContent()).toBe("Sold twice. Nobody got an error.");
+  expect(await picture.locator(".says").textContent()).toBe(
+    "Sold twice. PostgreSQL reported no error.",
+  );
   expect(await picture.locator(".too-late").isVisible()).toBe(true);
   expect(await picture.locator(".way.bad").count()).toBe(Number(committed.broken));
   expect(await page.locator("race-here").isVisible()).toBe(false);

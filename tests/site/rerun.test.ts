@@ -66,7 +66,7 @@ describe("a run repeated in the browser", () => {
     const said = await textOf(await press(`en/runs/${id}/`), "good");
     for (const { name, digest } of products) {
       const bytes = builtBytes(`artifacts/${id}/${name}`).length;
-      expect(said).toContain(`the same ${bytes} bytes as the published ${name}`);
+      expect(said).toContain(`matches the published ${name} byte for byte (${bytes} bytes)`);
       expect(said).toContain(digest?.sha256);
     }
     expect(await page.locator("rerun-here .mark.bad").count()).toBe(0);
@@ -99,7 +99,7 @@ describe("a run repeated by something else", () => {
     const said = await textOf(await press(runPage), "bad");
     expect(applied()).toBeGreaterThan(0);
     expect(said).toMatch(/other bytes than the published admission\.json/);
-    expect(said).toMatch(/first difference is at byte \d+/);
+    expect(said).toMatch(/starting at byte \d+/);
     expect(said).toContain(
       'At /schema: published "yichus.admission/1", here "yichus.admission/9".',
     );
@@ -142,17 +142,17 @@ describe("a run repeated by something else", () => {
 describe("a run that cannot be repeated", () => {
   test("because the worker's script is missing", async () => {
     await page.route(workerScript, (route) => route.fulfill({ status: 404, body: "" }));
-    expect(await textOf(await press(runPage), "unknown")).toContain("nothing is claimed");
+    expect(await textOf(await press(runPage), "unknown")).toContain("no verdict");
   });
 
   test("because a part of the solver is missing", async () => {
     await page.route("**/_astro/compile-*.js", (route) => route.fulfill({ status: 404, body: "" }));
-    expect(await textOf(await press(runPage), "unknown")).toContain("nothing is claimed");
+    expect(await textOf(await press(runPage), "unknown")).toContain("no verdict");
   });
 
   test("because the solver throws", async () => {
     await alterScripts(workerScript, (text) => `${text}\nthrow new Error("planted");`);
-    expect(await textOf(await press(runPage), "unknown")).toContain("nothing is claimed");
+    expect(await textOf(await press(runPage), "unknown")).toContain("no verdict");
   });
 
   test("because an input cannot be fetched", async () => {
@@ -169,7 +169,7 @@ describe("a run that cannot be repeated", () => {
     const status = await press(runPage);
     await status.getByText("Running").waitFor();
     await page.clock.runFor(61_000);
-    expect(await textOf(status, "unknown")).toContain("No answer within 60 seconds");
+    expect(await textOf(status, "unknown")).toContain("Timed out after 60 seconds");
   });
 
   test("because the reader stopped it", async () => {

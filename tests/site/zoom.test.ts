@@ -40,6 +40,11 @@ describe.each(shown)("/%s", (path) => {
     expect(heights.filter((height) => height > 40)).toEqual([]);
   });
 
+  test("no heading's rule runs through the paragraph above it", async () => {
+    await resize(1280, 900);
+    expect(await page.evaluate(overlappingHeadings)).toEqual([]);
+  });
+
   test("a finger can hit every control", async () => {
     await resize(360, 760);
     expect(objections(await readWithAxe(page, { rules: ["target-size"] }))).toEqual([]);
@@ -86,6 +91,17 @@ function overlappingReceipts(): readonly string[] {
       return part !== receipt && !isBeside && top < box.bottom - 1 && bottom > box.top + 1;
     });
     return isCovered ? [receipt.getAttribute("aria-label") ?? ""] : [];
+  });
+}
+
+/** Returns the headings whose box starts above the end of an earlier paragraph. */
+function overlappingHeadings(): readonly string[] {
+  let end = Number.NEGATIVE_INFINITY;
+  return [...document.querySelectorAll(".prose > :is(p, h2)")].flatMap((part) => {
+    const { top, bottom } = part.getBoundingClientRect();
+    const overlaps = part.matches("h2") && top < end - 1;
+    end = bottom;
+    return overlaps ? [part.id] : [];
   });
 }
 

@@ -2,7 +2,7 @@ import type { Language } from "../../i18n/language.ts";
 import { pageLanguage } from "./define.ts";
 
 const reasons: Readonly<Record<Language, string>> = {
-  en: "This page came over plain http. There, browsers let no page copy, compute digests or open a database; over https and on localhost they do.",
+  en: "This page was loaded over plain http, where browsers block the clipboard, digests and the database. Use https or localhost.",
   ja: "このページは暗号化されていない http で届きました。その場合、ブラウザーはコピーも、ダイジェストの計算も、データベースを開くことも許しません。https か localhost でなら使えます。",
 };
 

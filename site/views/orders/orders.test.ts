@@ -46,9 +46,9 @@ test("the failing order shows who waited, and what the relay gives out", () => {
   expect(orders[at]?.isBroken).toBe(true);
   const shown = { language: "en", run: "race/relay-below-watermark", orders, at } as const;
   const board = htmlOf(orderPart("board", shown));
-  expect(board).toContain("must wait");
+  expect(board).toContain("blocked");
   expect(board.match(/box wrong[^>]*>.*?correction, then expense/)).not.toBeNull();
-  expect(htmlOf(orderPart("says", shown))).toContain("It took id 1, then had to wait.");
+  expect(htmlOf(orderPart("says", shown))).toContain("It took ID 1, then blocked on the lock.");
 });
 
 test.each([

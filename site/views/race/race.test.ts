@@ -63,12 +63,14 @@ describe("the last ticket", () => {
   test("both look, and from there it is too late", () => {
     const moment = momentIn("last-ticket", [0, 1]);
     expect(courseOf(moment).map(({ isLate }) => isLate)).toEqual([false, true]);
-    expect(textOf(moment, "says")).toMatch(/^Too late\. All \d+ ways to go on sell it twice\.$/);
+    expect(textOf(moment, "says")).toMatch(
+      /^Too late\. All \d+ remaining interleavings sell the ticket twice\.$/,
+    );
   });
 
   test("one that waits is answered in the turn that lets it go on", () => {
     const moment = momentIn("last-ticket", [0, 1, 0, 1, 0]);
-    expect(standings(moment).map(({ tag }) => tag)).toEqual(["next", "waits"]);
+    expect(standings(moment).map(({ tag }) => tag)).toEqual(["next", "blocked"]);
     const boxes = courseOf(momentIn("last-ticket", [0, 1, 0, 1, 0, 0])).map(({ boxes: both }) =>
       both.map((box) => box?.says),
     );
@@ -76,8 +78,8 @@ describe("the last ticket", () => {
       ["sees 1", undefined],
       [undefined, "sees 1"],
       ["takes one", undefined],
-      [undefined, "waits"],
-      ["pays", "waits"],
+      [undefined, "blocked"],
+      ["pays", "blocked"],
       ["commits", "takes one"],
     ]);
   });
@@ -95,20 +97,20 @@ describe("the last ticket", () => {
     const [committed, repeatable] = raceOf("last-ticket").levels;
     const clearest = committed?.outcomes[0]?.clearest ?? [];
     expect(textOf(momentIn("last-ticket", clearest), "says")).toBe(
-      "Sold twice. Nobody got an error.",
+      "Sold twice. PostgreSQL reported no error.",
     );
     const refused = repeatable?.outcomes[0]?.clearest ?? [];
     expect(textOf(momentIn("last-ticket", refused, 1), "says")).toMatch(
-      /^Sold once\. Ana was refused: .+ \(40001\)\.$/,
+      /^Sold once\. Ana was aborted: serialization failure \(40001\)\.$/,
     );
   });
 
   test("the fact counts the orders of the level", () => {
     expect(textOf(momentIn("last-ticket", []), "fact")).toBe(
-      "22 of the 24 ways to take turns sell it twice. Find the 2 that don’t.",
+      "22 of the 24 interleavings sell the ticket twice. Find the 2 that don’t.",
     );
     expect(textOf(momentIn("last-ticket", [], 1), "fact")).toBe(
-      "None of the 24 ways to take turns sells it twice. In 22 of them, somebody gets an error instead.",
+      "None of the 24 interleavings sells the ticket twice. In 22 of them, PostgreSQL aborts a transaction instead.",
     );
   });
 });
@@ -118,9 +120,9 @@ test("where a lock mends the race, the order to see is one in which somebody wai
   const waiting = courseOf(momentIn("last-ticket-for-update", clearestOrder(shown, 0)));
   expect(waiting.map(({ boxes }) => boxes.map((box) => box?.says)).slice(0, 4)).toEqual([
     ["sees 1", undefined],
-    [undefined, "waits"],
-    ["takes one", "waits"],
-    ["pays", "waits"],
+    [undefined, "blocked"],
+    ["takes one", "blocked"],
+    ["pays", "blocked"],
   ]);
 });
 
