@@ -15,6 +15,8 @@ const posts = defineCollection({
   loader: glob({ base: "./content/posts", pattern: "{en,ja}/*.mdx" }),
   schema: z.strictObject({
     title: z.string(),
+    /** Precedes a title that does not name its topic, in the browser's tab, in lists and in feeds. */
+    subject: z.string().optional(),
     /** What the article says, in one sentence for lists and search. */
     description: z.string(),
     /** What a reader sees below the title. */

@@ -14,6 +14,12 @@ export async function postsIn(language: Language): Promise<readonly Post[]> {
     .toSorted((a, b) => compare(b.data.date, a.data.date) || inDay(a, b));
 }
 
+/** Returns a post's title for use away from its page: with its subject, if it has one. */
+export function titleWithSubject({ id, data: { subject, title } }: Post): string {
+  if (subject === undefined) return title;
+  return `${subject}${id.startsWith("ja/") ? "：" : ": "}${title}`;
+}
+
 /** Returns the articles before and after one, in the order in which they are read. */
 export function neighboursOf(post: Post, posts: readonly Post[]) {
   const read = posts.toSorted((a, b) => compare(a.data.date, b.data.date) || inDay(a, b));
@@ -55,7 +61,7 @@ export async function pageTitles(language: Language): Promise<ReadonlyMap<string
   const posts = await postsIn(language);
   const notes = [...(await notesIn(language, "demo")), ...(await notesIn(language, "design"))];
   return new Map([
-    ...posts.map((post) => [`blog/${slugOf(post)}`, post.data.title] as const),
+    ...posts.map((post) => [`blog/${slugOf(post)}`, titleWithSubject(post)] as const),
     ...notes.map((note) => [notePath(note), note.data.title] as const),
   ]);
 }

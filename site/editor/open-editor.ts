@@ -125,7 +125,8 @@ export function openEditor(host: HTMLElement, options: EditorOptions): CodeEdito
       const anchor = from + Math.min(column - 1, length);
       view.dispatch(markLine(from), {
         selection: { anchor },
-        effects: EditorView.scrollIntoView(anchor, { y: "center" }),
+        // Centring the line would also scroll the page, and push the verdict off the screen.
+        effects: EditorView.scrollIntoView(anchor, { y: "nearest", yMargin: 60 }),
       });
     },
     unmark: () => {

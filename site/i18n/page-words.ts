@@ -61,6 +61,7 @@ const en = {
       "The checksum list comes from the same server as the files. It proves consistency, not authorship.",
     ],
     provesNoSpeed: "It does not cover time or memory, which are measured separately:",
+    showRuns: "Show every run with its command and digests",
   },
 };
 
@@ -126,6 +127,7 @@ const ja: typeof en = {
       "チェックサムの一覧は、ファイルと同じサーバーにあります。両者がそろっていることはわかりますが、誰が作ったかはわかりません。",
     ],
     provesNoSpeed: "時間とメモリは対象外です。計測結果は別のページにあります。",
+    showRuns: "すべての実行を、コマンドとダイジェストとともに表示",
   },
 };
 

@@ -14,7 +14,7 @@ const voucher: RaceStory = {
 
 const lastTicket: RaceStory = {
   deeds: [
-    { starts: "select", next: "checks stock", did: "sees #", nothing: "sees none" },
+    { starts: "select", next: "reads stock", did: "sees #", nothing: "sees none" },
     { starts: "update", next: "takes one", did: "takes one", nothing: "takes none" },
     { starts: "insert", next: "pays", did: "pays", nothing: "leaves" },
   ],
