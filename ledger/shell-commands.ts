@@ -13,12 +13,18 @@ const writing = {
 } as const satisfies Flags;
 
 const date = {
-  date: { takes: "date", about: "date of the entry, such as 2026-10-03 (default: today)" },
+  date: {
+    takes: "date",
+    about: "date of the entry, such as 2026-10-03 or yesterday (default: today)",
+  },
 } as const satisfies Flags;
 
 const amount = {
-  amount: { about: "with a point before the decimals, such as 120.50" },
-  currency: { about: "currency code, such as EUR" },
+  amount: { about: "such as 120.50, 120,50, €12 or 4800円" },
+  currency: {
+    about: "currency code, such as EUR (default: the only one that the group uses)",
+    isOptional: true,
+  },
 } as const;
 
 const names = `

@@ -2,7 +2,7 @@ import { CannotRun } from "@receipts/command-line/world.ts";
 import { encodeBalances } from "@receipts/formats/ledger/balances.ts";
 import type { Feed } from "@receipts/formats/ledger/feed.ts";
 import { encodeFeed } from "@receipts/formats/ledger/feed.ts";
-import { isCalendarDate, isInstant } from "@receipts/formats/ledger/ledger-values.ts";
+import { isInstant } from "@receipts/formats/ledger/ledger-values.ts";
 import { encodePaid } from "@receipts/formats/ledger/paid.ts";
 import { readBalances } from "../reads/balances.ts";
 import { readBook } from "../reads/book.ts";
@@ -10,6 +10,7 @@ import { feedOf } from "../reads/feed.ts";
 import { readPaid } from "../reads/paid.ts";
 import { paidText } from "../report/settle-text.ts";
 import { balancesText, feedText } from "../report/texts.ts";
+import { readDay } from "../verbs/read-day.ts";
 import { groupIn, type OfGroup } from "./of-group.ts";
 import type { LedgerOptions } from "./open-ledger.ts";
 import { withLedger } from "./open-ledger.ts";
@@ -28,7 +29,7 @@ export async function balancesCommand(
     },
 ): Promise<number> {
   const place = requireLedger(world, options);
-  const asOf = dayOf(options);
+  const asOf = dayOf(world, options);
   const { recordedUntil = null } = options;
   if (recordedUntil !== null && !isInstant(recordedUntil)) {
     throw new CannotRun(
@@ -62,7 +63,7 @@ export async function paidCommand(
   options: LedgerOptions & OutputOptions & OfGroup & { readonly asOf?: string | undefined },
 ): Promise<number> {
   const place = requireLedger(world, options);
-  const asOf = dayOf(options);
+  const asOf = dayOf(world, options);
   const paid = await withLedger(world, place, async (database) =>
     readPaid(database, asOf, await groupIn(database, options)),
   );
@@ -70,7 +71,9 @@ export async function paidCommand(
   return 0;
 }
 
-function dayOf({ asOf }: { readonly asOf?: string | undefined }): string | null {
-  if (asOf === undefined || isCalendarDate(asOf)) return asOf ?? null;
-  throw new CannotRun(`--as-of "${asOf}" is not a valid date: use the format 2026-10-03`);
+function dayOf({ person }: World, { asOf }: { readonly asOf?: string | undefined }): string | null {
+  if (asOf === undefined) return null;
+  const day = readDay(asOf, { today: person?.today() });
+  if (day.ok) return day.value;
+  throw new CannotRun(`--as-of ${day.problem.message}`);
 }

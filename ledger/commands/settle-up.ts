@@ -7,6 +7,7 @@ import { settleUpText } from "../report/settle-text.ts";
 import type { Rates } from "../types.ts";
 import { inOneCurrency } from "../verbs/one-currency.ts";
 import { settleGroup } from "../verbs/settle.ts";
+import { localDay } from "./local-day.ts";
 import { groupIn, type OfGroup } from "./of-group.ts";
 import type { LedgerOptions } from "./open-ledger.ts";
 import { withLedger } from "./open-ledger.ts";
@@ -68,7 +69,7 @@ function recordPayments(
     group,
     by: by.length === 0 ? undefined : by,
     rates,
-    date: date ?? world.person?.today(),
+    date: localDay(world, date),
   };
   return writeDown(world, options, {
     work: (database, writing) => settleGroup(database, settling, writing),

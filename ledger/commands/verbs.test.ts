@@ -66,6 +66,26 @@ test("a person's own ledger is made and named by the first group, and by nothing
   expect((await run("balances")).out).toContain("Jonas  -6.00 EUR");
 });
 
+test("amounts, dates, names and answers are accepted as people type them", async () => {
+  const { run } = machine(["ｙ"], "typed");
+  const lineOf = async (line: string) => {
+    const { status, out, err } = await run(...line.split(" "));
+    return status === 0 ? out : err;
+  };
+  expect(await lineOf("group add Trip Asha、Jonas")).toContain("Asha and Jonas");
+  expect(await lineOf("add Tea €12,50 --paid Asha --date yesterday --yes")).toContain(
+    "2026-10-02  Asha paid 12.50 EUR",
+  );
+  expect(await lineOf("add Refund -2,50 --paid Asha --yes")).toContain("got back 2.50 EUR");
+  expect(await lineOf("edit Tea --amount 1.200,5 --date 1.10.2026 --yes")).toContain(
+    "1,200.50 EUR",
+  );
+  expect(await lineOf("balances --as-of yesterday")).toContain("600.25 EUR");
+  expect(await lineOf("add Room 2 120 --paid Asha --yes")).toContain("are both numbers");
+  expect(await lineOf("pay Jonas Asha 4800円 --yes")).toContain("4,800 JPY");
+  expect(await lineOf("pay Jonas Asha 12 --yes")).toContain("could be in EUR or JPY");
+});
+
 test("what will be written is shown, and written when somebody agrees", async () => {
   const { run, asked } = machine(["", "n", "yes", "", "y"], "asked");
   expect(await run("group", "add", "Trip", "Asha", "Jonas")).toMatchObject({ status: 0 });

@@ -1,3 +1,4 @@
+import { CannotRun } from "@receipts/command-line/world.ts";
 import type {
   AddInput,
   AddPeopleInput,
@@ -13,6 +14,7 @@ import { editEntry } from "../verbs/edit.ts";
 import { joined } from "../verbs/find-name.ts";
 import { knownGroups, presentIn } from "../verbs/groups.ts";
 import { addPeople, leave, rename } from "../verbs/people.ts";
+import { localDay } from "./local-day.ts";
 import { withLedger } from "./open-ledger.ts";
 import type { LocationFlags } from "./open-place.ts";
 import { requirePlace } from "./output.ts";
@@ -20,7 +22,7 @@ import type { World } from "./world.ts";
 import type { WritingOptions } from "./write-down.ts";
 import { writeDown } from "./write-down.ts";
 
-type InCurrency = { readonly amount: string; readonly currency: string };
+type InCurrency = { readonly amount: string; readonly currency: string | undefined };
 
 /** `evenly add TITLE AMOUNT CURRENCY --paid WHO` */
 export function addCommand(
@@ -30,7 +32,7 @@ export function addCommand(
   const { for: shared = [] } = given;
   const spending = {
     ...dated(world, given),
-    amount: `${amount} ${currency}`,
+    amount: typedAmount(amount, currency),
     for: shared.length === 0 ? undefined : shared,
   };
   return writeDown(world, given, {
@@ -43,7 +45,7 @@ export function payCommand(
   world: World,
   { amount, currency, ...given }: WritingOptions & PayInput & InCurrency,
 ): Promise<number> {
-  const paying = { ...dated(world, given), amount: `${amount} ${currency}` };
+  const paying = { ...dated(world, given), amount: typedAmount(amount, currency) };
   return writeDown(world, given, {
     work: (database, writing) => addPayment(database, paying, writing),
   });
@@ -54,7 +56,7 @@ export function forgiveCommand(
   world: World,
   { amount, currency, ...given }: WritingOptions & ForgiveInput & InCurrency,
 ): Promise<number> {
-  const forgiveness = { ...dated(world, given), amount: `${amount} ${currency}` };
+  const forgiveness = { ...dated(world, given), amount: typedAmount(amount, currency) };
   return writeDown(world, given, {
     work: (database, writing) => addForgiveness(database, forgiveness, writing),
   });
@@ -78,7 +80,8 @@ export function editCommand(
       readonly for: readonly string[];
     },
 ): Promise<number> {
-  const { entry, group, title, date } = given;
+  const { entry, group, title } = given;
+  const { date } = given.date === undefined ? given : dated(world, given);
   const editing: EditInput = {
     ...{ entry, group, title, date },
     amount: amount.length === 0 ? undefined : amount.join(" "),
@@ -164,10 +167,17 @@ export function groupRenameCommand(
   });
 }
 
-/** Defaults the date to the user's local day rather than the day in UTC. */
+/** Joins the two operands of an amount. Two numbers must not merge into one with a space in it. */
+function typedAmount(amount: string, currency = ""): string {
+  if (!(/\p{Nd}/u.test(amount) && /\p{Nd}/u.test(currency))) return `${amount} ${currency}`.trim();
+  throw new CannotRun(
+    `"${amount}" and "${currency}" are both numbers: put quotes around a title or an amount that contains spaces`,
+  );
+}
+
 function dated<Given extends { readonly date?: string | undefined }>(
-  { person }: World,
+  world: World,
   given: Given,
 ): Given {
-  return { ...given, date: given.date ?? person?.today() };
+  return { ...given, date: localDay(world, given.date) };
 }

@@ -71,8 +71,8 @@ async function agrees(world: World, planned: WriteResult): Promise<boolean> {
       "nothing was written: confirmation needs a terminal. Pass --yes to skip it",
     );
   }
-  const word = answer.trim().toLowerCase();
-  return word === "" ? isSure : "yes".startsWith(word);
+  const word = answer.normalize("NFKC").trim().toLowerCase();
+  return word === "" ? isSure : "yes".startsWith(word) || word === "はい";
 }
 
 function say(world: World, { text, guesses }: WriteResult): void {

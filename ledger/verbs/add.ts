@@ -1,6 +1,5 @@
 import type { Event } from "@receipts/formats/ledger/events.ts";
 import { labelSchema } from "@receipts/formats/ledger/events.ts";
-import { isCalendarDate } from "@receipts/formats/ledger/ledger-values.ts";
 import { failed } from "../api/result.ts";
 import { done } from "../outcome.ts";
 import type { Database } from "../store/database.ts";
@@ -12,9 +11,10 @@ import type {
   WriteOptions,
   WriteResult,
 } from "../types.ts";
+import { readGroupAmount } from "./group-amount.ts";
 import { presentIn } from "./groups.ts";
 import { equalSplit, readPayers, readSplit } from "./portions.ts";
-import { readAmount } from "./read-amount.ts";
+import { readDay } from "./read-day.ts";
 import type { WriteContext } from "./record-entry.ts";
 import { recordEntry } from "./record-entry.ts";
 
@@ -25,7 +25,7 @@ export function addExpense(
   writing: WriteOptions,
 ): Promise<Result<WriteResult>> {
   return recordEntry(database, group, writing, async (context) => {
-    const total = readAmount(amount);
+    const total = await readGroupAmount(amount, context);
     if (!total.ok) return total;
     if (shared === undefined && presentIn(context.group).length === 0) {
       return failed(
@@ -102,7 +102,7 @@ async function transferOf(context: WriteContext, told: Omit<PayInput, "group">) 
   if (!from.ok) return from;
   const to = context.find(told.to);
   if (!to.ok) return to;
-  const amount = readAmount(told.amount);
+  const amount = await readGroupAmount(told.amount, context);
   if (!amount.ok) return amount;
   const date = readDay(told.date, context);
   if (!date.ok) return date;
@@ -119,14 +119,4 @@ export function readTitle(title: string): Result<string> {
   const read = labelSchema.safeParse(title.trim());
   if (read.success) return done(read.data);
   return failed("title", "a title must be one line of 1 to 200 characters", title);
-}
-
-/** Validates a date, defaulting to today. */
-export function readDay(
-  date: string | undefined,
-  { today }: Pick<WriteContext, "today">,
-): Result<string> {
-  if (date === undefined) return done(today);
-  if (isCalendarDate(date)) return done(date);
-  return failed("date", `"${date}" is not a valid date: use the format 2026-10-03`, date);
 }

@@ -3,11 +3,12 @@ import { failed } from "../api/result.ts";
 import { done } from "../outcome.ts";
 import type { Database } from "../store/database.ts";
 import type { EditInput, Result, WriteOptions, WriteResult } from "../types.ts";
-import { readDay, readTitle } from "./add.ts";
+import { readTitle } from "./add.ts";
 import { amended, type Content, type Expense, isExpense, renewed, takenBack } from "./correct.ts";
 import { findPast } from "./past.ts";
 import { readPayers, readSplit } from "./portions.ts";
 import { type Amount, readAmount } from "./read-amount.ts";
+import { readDay } from "./read-day.ts";
 import type { WriteContext } from "./record-entry.ts";
 import { recordEntry } from "./record-entry.ts";
 
@@ -58,7 +59,7 @@ function contentOf(event: Expense, changes: Changes, context: WriteContext): Res
 /** Returns the edited total. An amount without a currency keeps the old one. */
 function totalOf(before: Amount, { amount }: Changes): Result<Amount> {
   if (amount === undefined) return done(before);
-  return readAmount(/[a-z]/i.test(amount) ? amount : `${amount} ${before.currency}`);
+  return readAmount(amount, { currencies: [before.currency] });
 }
 
 type Given = { readonly changes: Changes; readonly context: WriteContext };

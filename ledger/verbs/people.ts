@@ -16,11 +16,12 @@ import type {
   WriteOptions,
   WriteResult,
 } from "../types.ts";
-import { readDay } from "./add.ts";
 import { findName, joined, type Named } from "./find-name.ts";
 import { findGroup, type KnownGroup, sameGroup } from "./groups.ts";
 import { writeMembership } from "./membership.ts";
+import { commas } from "./name-list.ts";
 import { previewing } from "./preview.ts";
+import { readDay } from "./read-day.ts";
 import { idsFrom } from "./seeded-ids.ts";
 
 type Telling = Omit<WriteResult, "guesses">;
@@ -92,7 +93,7 @@ function told(group: string, text: string): Telling {
 /** Validates names, splitting them at commas. */
 function readMembers(typed: readonly string[]): Result<readonly string[]> {
   const names: string[] = [];
-  for (const each of typed.flatMap((text) => text.split(","))) {
+  for (const each of typed.flatMap((text) => text.split(commas))) {
     const name = readName(each);
     if (!name.ok) return name;
     if (names.includes(name.value)) {

@@ -3,12 +3,12 @@ import type { MemberAmount } from "@receipts/formats/ledger/ledger-values.ts";
 import { toMinor } from "@receipts/formats/ledger/minor.ts";
 import { inMessage } from "@receipts/formats/text/message-text.ts";
 import { failed } from "../api/result.ts";
-import { parseAmount } from "../money/amount.ts";
 import { apportion } from "../money/apportion.ts";
 import { done } from "../outcome.ts";
-import { moneyWords } from "../report/words.ts";
 import type { Money, Result } from "../types.ts";
 import { joined, type Named } from "./find-name.ts";
+import { itemsOf } from "./name-list.ts";
+import { readAnyAmount } from "./read-amount.ts";
 
 /**
  * One item of a comma-separated list of payers or sharers: a name with an optional part.
@@ -145,12 +145,16 @@ function readPortions(
   return portions.length === 0 ? failed("nobody", "no members specified") : done(portions);
 }
 
-/** Splits at commas, unless the whole text is a member's name. */
 function piecesOf(texts: readonly string[], find: Find): readonly string[] {
-  return texts
-    .flatMap((text) => (isName(text, find) ? [text] : text.split(",")))
-    .map((piece) => piece.trim())
-    .filter((piece) => piece !== "");
+  const members = {
+    isName: (text: string) => isName(text, find),
+    selects: (text: string) => {
+      const found = find(text);
+      // A guess at a misspelled name does not count.
+      return found.ok && found.value.name.toLowerCase().includes(text.trim().toLowerCase());
+    },
+  };
+  return texts.flatMap((text) => itemsOf(text, members));
 }
 
 function isName(text: string, find: Find): boolean {
@@ -159,7 +163,9 @@ function isName(text: string, find: Find): boolean {
 }
 
 function readPortion(piece: string, currency: string, find: Find): Result<Portion> {
-  const [, name = piece, value] = isName(piece, find) ? [] : (/^(.*)=([^=]*)$/s.exec(piece) ?? []);
+  const [, name = piece, value] = isName(piece, find)
+    ? []
+    : (/^(.*)[=＝]([^=＝]*)$/s.exec(piece) ?? []);
   const found = find(name);
   if (!found.ok) return found;
   const who = found.value;
@@ -168,15 +174,20 @@ function readPortion(piece: string, currency: string, find: Find): Result<Portio
   return part.ok ? done({ who, part: part.value }) : part;
 }
 
-function readPart(text: string, currency: string): Result<Part> {
+function readPart(typed: string, currency: string): Result<Part> {
+  const text = typed.replaceAll(/[！-～]/g, (wide) => wide.normalize("NFKC"));
   const [, weight] = /^(\d{1,9})\s*[x×]$/i.exec(text) ?? [];
   if (weight !== undefined) return done({ is: "shares", weight: BigInt(weight) });
-  const [, percent] = /^(\d{1,3}(?:\.\d{1,6})?)\s*%$/.exec(text) ?? [];
-  if (percent !== undefined) return done({ is: "percent", percent });
-  const amount = parseAmount(text.replace(/^\+/, ""), currency);
-  if (amount.ok) return done({ is: /^[+-]/.test(text) ? "more" : "amount", minor: amount.value });
-  if (amount.problem.code !== "malformed_amount")
-    return failed("amount", moneyWords(amount.problem));
+  const [, percent] = /^(\d{1,3}(?:[.,]\d{1,6})?)\s*%$/.exec(text) ?? [];
+  if (percent !== undefined) return done({ is: "percent", percent: percent.replace(",", ".") });
+  const amount = readAnyAmount(text.replace(/^\+/, ""), { currencies: [currency] });
+  if (amount?.ok === false) return amount;
+  if (amount?.value.currency === currency) {
+    return done({ is: /^\D*[-+−]/.test(text) ? "more" : "amount", minor: amount.value.minor });
+  }
+  if (amount !== undefined) {
+    return failed("amount", `${inMessage(typed)} is not in ${currency}, the currency of the total`);
+  }
   const forms = joined([
     "an amount (12.34)",
     "an adjustment (+5)",

@@ -8,8 +8,9 @@ import { type Payment as Settlement, settleUp } from "../reads/settle-up.ts";
 import type { Database } from "../store/database.ts";
 import { within } from "../store/within.ts";
 import type { Result, SettleInput, WriteOptions, WriteResult } from "../types.ts";
-import { readDay } from "./add.ts";
+import { commas } from "./name-list.ts";
 import { inOneCurrency, type Turned } from "./one-currency.ts";
+import { readDay } from "./read-day.ts";
 import type { WriteContext } from "./record-entry.ts";
 import { recordEntry } from "./record-entry.ts";
 
@@ -62,7 +63,7 @@ function payersAmong(
 ): Result<ReadonlySet<string> | undefined> {
   if (by === undefined) return done(undefined);
   const ids = new Set<string>();
-  for (const name of (typeof by === "string" ? [by] : by).flatMap((text) => text.split(","))) {
+  for (const name of (typeof by === "string" ? [by] : by).flatMap((text) => text.split(commas))) {
     const found = find(name);
     if (!found.ok) return found;
     ids.add(found.value.id);

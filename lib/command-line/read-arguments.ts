@@ -62,7 +62,7 @@ function takeWord<More extends object>(read: Read<More>): Asked<More> | undefine
 
 /** Tells whether a word is a flag. A lone hyphen and a negative number are operands. */
 function isFlag(word: string): boolean {
-  return word.length > 1 && word.startsWith("-") && !/^-(\d+|\d*\.\d+)(e[+-]?\d+)?$/.test(word);
+  return word.length > 1 && word.startsWith("-") && !/^-\p{Sc}?\.?\p{Nd}/u.test(word);
 }
 
 function takeOperand<More extends object>(word: string, read: Read<More>): Asked<More> | undefined {

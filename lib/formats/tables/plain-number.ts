@@ -38,7 +38,8 @@ const lengthMax = 100;
 
 /** Strips signs, accounting brackets and currency symbols. */
 function unsigned(text: string): { readonly isNegative: boolean; readonly digits: string } {
-  if (text.length > lengthMax) return { isNegative: false, digits: "" };
+  // Normalization would turn 10² into 102.
+  if (text.length > lengthMax || /\p{No}/u.test(text)) return { isNegative: false, digits: "" };
   const typed = text.normalize("NFKC").replaceAll(/[−‐–]/g, "-").trim();
   const inBrackets = /^\((.*)\)$/.exec(typed)?.[1];
   const bare = (inBrackets ?? typed).replaceAll(/\p{Sc}/gu, "").trim();
