@@ -38,6 +38,12 @@ test("a rule that is broken: exit 1, the counts and the clearest order; the same
   expect(race("last-ticket.sql", "--expect", "race.json")).toMatchObject({ status: 0, stderr: "" });
 });
 
+test("--strict exits with code 1 for a serialization failure, although the rule holds", () => {
+  const { status, stdout } = race("last-ticket.sql", "--level", "repeatable-read", "--strict");
+  expect(status).toBe(1);
+  expect(stdout).toContain("the rule holds in all 24 interleavings; 22 need a retry");
+});
+
 test("a file that is no race: exit 2, its line, and no result", () => {
   writeFileSync(join(folder, "race.sql"), "select 1;");
   const { status, stdout, stderr } = race("race.sql", "--result", "none.json");

@@ -4,6 +4,7 @@ import { interleavingSubjects } from "./interleaving.ts";
 import { languageSubjects } from "./language.ts";
 import { ledgerSubjects } from "./ledger.ts";
 import { publishingSubjects } from "./publishing.ts";
+import { raceSubjects } from "./race.ts";
 import type { Subject } from "./subject.ts";
 
 /** Everything here that reads what anybody may have written. */
@@ -12,6 +13,7 @@ export const subjects: readonly Subject[] = [
   ...admissionSubjects,
   ...tableSubjects,
   ...interleavingSubjects,
+  ...raceSubjects,
   ...ledgerSubjects,
   ...publishingSubjects,
 ];

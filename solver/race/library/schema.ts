@@ -35,9 +35,14 @@ async function withPool(
   work: (pool: pg.Pool) => unknown,
   driver: Driver,
 ): Promise<void> {
-  const { options, ...address } = clientConfig(place);
+  const options = clientConfig(place);
   // A library that takes the pool for options must reach this server too, and not that of PGHOST.
-  const pool = Object.assign(new driver.Pool({ ...address, options }), address);
+  class Client extends driver.Client {
+    constructor() {
+      super(options);
+    }
+  }
+  const pool = new driver.Pool({ ...options, Client });
   try {
     await work(pool);
   } finally {

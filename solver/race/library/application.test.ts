@@ -1,0 +1,218 @@
+import { setTimeout } from "node:timers/promises";
+import pg from "pg";
+import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
+import { expectNoRace, step } from "./expect-no-race.ts";
+import type { RaceOfCalls } from "./types.ts";
+
+type Work = RaceOfCalls["calls"][string];
+
+const schema = "create table t (id int primary key, n int); insert into t values (1, 0), (2, 0)";
+const add = "update t set n = n + 1 where id = 1";
+const countOf = async (db: pg.Pool): Promise<number> =>
+  (await db.query("select n from t where id = 1")).rows[0].n;
+const isTwo = async (db: pg.Pool) => (await countOf(db)) === 2;
+const twice = (work: Work, more: Partial<RaceOfCalls> = { rule: isTwo }) =>
+  expectNoRace({ schema, calls: { ana: work, ben: work }, ...more });
+
+const withClient =
+  (work: (client: pg.PoolClient) => Promise<unknown>, error?: Error | boolean) =>
+  async (pool: pg.Pool) => {
+    const client = await pool.connect();
+    await work(client).finally(() => client.release(error));
+  };
+
+let printed: unknown[] = [];
+beforeEach(() => {
+  printed = [];
+  vi.spyOn(console, "warn").mockImplementation((text) => printed.push(text));
+  vi.stubEnv("PGHOST", "/nonexistent/yichus");
+});
+afterEach(() => {
+  vi.restoreAllMocks();
+  vi.unstubAllEnvs();
+});
+
+describe("errors", () => {
+  const insert: Work = (pool) =>
+    pool.query("insert into t values (3, 0)").catch((cause: unknown) => {
+      throw new Error("Failed query", { cause });
+    });
+  const insertOnce: Work = async (pool) => {
+    if ((await pool.query("select from t where id = 3")).rowCount === 0) await insert(pool);
+  };
+  const rule = () => true;
+
+  test("a wrapped database error under a rule is returned and printed, and fails a strict race", async () => {
+    expect((await twice(insertOnce, { rule })).errors).toEqual([{ code: "23505", orders: "4" }]);
+    expect(printed.join()).toContain("the rule holds in all 6 interleavings; 4 end in 23505");
+    await expect(twice(insertOnce, { rule, strict: true })).rejects.toThrow("4 of 6 interleavings");
+  });
+
+  test("an exception that no serial order throws fails although the rule holds", async () => {
+    const getOrCreate: Work = async (pool) => {
+      if ((await pool.query("select from t where id = 3")).rowCount === 1) return 3;
+      const created = await pool.query("insert into t values (3) on conflict do nothing returning id");
+      return created.rows[0].id;
+    };
+    await expect(twice(getOrCreate, { rule })).rejects.toThrow(
+      "ana threw: Cannot read properties of undefined (reading 'id'); no serial order has this error",
+    );
+  });
+
+  test("an exception that a serial order throws too is an outcome, even after a write", async () => {
+    const claim: Work = async (pool) => {
+      const { rows } = await pool.query(`${add} returning n`);
+      if (rows[0].n > 1) throw new Error("sold out");
+    };
+    expect((await twice(claim, { rule })).orders).toBe("2");
+    expect((await twice(claim, {})).orders).toBe("2");
+  });
+
+  test("before runs for the serial orders too", async () => {
+    let quota = 0;
+    const send: Work = (pool) => pool.query(quota-- > 0 ? add : "select 1");
+    const before = () => {
+      quota = 2;
+    };
+    expect((await twice(send, { before })).orders).toBe("2");
+  });
+});
+
+describe("state outside the database", () => {
+  const cacheRace = (wait: () => Promise<unknown>) => {
+    let cached: number | undefined;
+    const reader: Work = async (pool) => {
+      const { rows } = await pool.query("select n, $1::text from t where id = 1", [Math.random()]);
+      await wait();
+      cached = rows[0].n;
+    };
+    const writer: Work = async (pool) => {
+      await pool.query(add);
+      cached = undefined;
+    };
+    const before = () => {
+      cached = undefined;
+    };
+    return expectNoRace({ schema, calls: { reader, writer }, before, rule: () => cached !== 0 });
+  };
+
+  test("a fake that awaits step() exposes a stale cache", async () => {
+    await expect(cacheRace(() => step("cache.set"))).rejects.toThrow(
+      /^1 of 3 interleavings[\s\S]*\$1 = \(varies\)[\s\S]*3 {2}step: cache.set/,
+    );
+    await expect(step("outside a race")).resolves.toBeUndefined();
+  });
+
+  test("a fake that awaits a timer is named in the result", async () => {
+    const { notes } = await cacheRace(() => setTimeout(1));
+    expect(notes?.join()).toContain("reader waited for a timer");
+    expect(printed.join()).toContain("reader waited for a timer");
+  });
+
+  test("calls behind a mutex pass, and steps before it explore who takes it first", async () => {
+    let queue: Promise<unknown> = Promise.resolve();
+    const count: Work = async (pool) => {
+      await step("lock");
+      queue = queue.then(async () => {
+        const n = await countOf(pool);
+        await setTimeout(1);
+        await pool.query("update t set n = $1 where id = 1", [n + 1]);
+      });
+      await queue;
+    };
+    const before = () => {
+      queue = Promise.resolve();
+    };
+    const { orders, notes } = await twice(count, { before, rule: isTwo });
+    // The second call's step comes before, between or after the two statements of the first.
+    expect(orders).toBe(String(2 * 3));
+    expect(notes?.join()).toContain("ana and ben waited for another call");
+  });
+
+  test("parallel queries are also run in reverse order", async () => {
+    const copy = "update t set n = (select n from t where id = 1) where id = 2";
+    const calls: RaceOfCalls["calls"] = {
+      ana: (pool) => Promise.all([pool.query(add), pool.query(copy)]),
+      ben: countOf,
+    };
+    const rule = async (db: pg.Pool) => (await db.query("select from t where n = 1")).rowCount === 2;
+    await expect(expectNoRace({ schema, calls, rule })).rejects.toThrow("run in reverse order");
+  });
+
+  test("a call that waits for a notification leaves the race undecided", async () => {
+    const listen = withClient(async (client) => {
+      await client.query("listen jobs");
+      await new Promise((resolve) => client.on("notification", resolve));
+    });
+    await expect(twice(listen)).rejects.toThrow('not decided: "ana" waits for notifications');
+  });
+});
+
+describe("the pool", () => {
+  class Tagged {
+    get text() {
+      return "update t set n = n + $1 where id = 1";
+    }
+    get values() {
+      return [1];
+    }
+  }
+
+  test.for<readonly [string, Work]>([
+    [
+      "has the driver's classes",
+      async (pool) => {
+        expect(pool).toBeInstanceOf(pg.Pool);
+        await withClient(async (client) => {
+          expect(client).toBeInstanceOf(pg.Client);
+          await expect(client.query("select 1 / 0")).rejects.toBeInstanceOf(pg.DatabaseError);
+          await client.query(add);
+        })(pool);
+      },
+    ],
+    ["leads a pool that takes it for options to the race", (pool) => new pg.Pool(pool as never).query(add)],
+    ["reads a query's getters", (pool) => pool.query(new Tagged())],
+    [
+      "calls a query's callback field",
+      withClient((client) => new Promise((callback) => client.query({ text: add, callback } as never))),
+    ],
+    [
+      "runs a query that the call does not await",
+      (pool) => {
+        void pool.query(add);
+      },
+    ],
+    [
+      "rolls back and unlocks at release(error)",
+      async (pool) => {
+        const abandon = (client: pg.PoolClient) =>
+          client.query(`select pg_advisory_lock(1); begin; ${add}`);
+        await withClient(abandon, new Error("give up"))(pool);
+        await pool.query(add);
+      },
+    ],
+    [
+      "emits its events and notices",
+      async (pool) => {
+        const events: string[] = [];
+        for (const name of ["connect", "acquire", "release"] as const) {
+          pool.on(name, () => events.push(name));
+        }
+        pool.on("connect", (client) => client.on("notice", ({ message }) => events.push(`${message}`)));
+        await pool.query(`do $$ begin raise notice 'hello'; ${add}; end $$`);
+        await withClient(async () => undefined)(pool);
+        expect(events.join()).toBe("connect,acquire,hello,release,acquire,release");
+      },
+    ],
+  ])("%s", async ([, work]) => {
+    await expect(twice(work)).resolves.not.toHaveProperty("errors");
+  });
+
+  test("of the migrations leads a pool that takes it for options to the race's server", async () => {
+    const migrate = async (pool: pg.Pool) => {
+      const other = new pg.Pool({ ...pool, Promise: undefined } as never);
+      await other.query(schema).finally(() => other.end());
+    };
+    expect((await twice((pool) => pool.query(add), { schema: migrate })).orders).toBe("2");
+  });
+});

@@ -1,0 +1,141 @@
+import type { Race } from "@receipts/formats/solver/race.ts";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { parseRaceFile } from "./file/parse-file.ts";
+import { raceFile } from "./race-transactions.ts";
+import { raceText } from "./report/text.ts";
+import { passes } from "./result/errors.ts";
+import { type Server, startServer } from "./server/start-server.ts";
+
+let server: Server;
+beforeAll(async () => {
+  server = await startServer();
+});
+afterAll(() => server.stop());
+
+type File = { setup: string; ana: string; ben?: string; rule?: string };
+
+function race({ setup, ana, ben = ana, rule }: File): Promise<Race> {
+  const rules = rule === undefined ? "" : `-- rule: it is right\n${rule}`;
+  const text = `-- setup\n${setup}\n-- transaction ana\n${ana}\n-- transaction ben\n${ben}\n${rules}`;
+  const parsed = parseRaceFile(text);
+  if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems));
+  const source = { path: "race.sql", sha256: "0".repeat(64) };
+  return raceFile(server.folder, parsed.file, { source, levels: ["read committed"], runsMax: 200 });
+}
+
+const textOf = async (file: File) => raceText(await race(file), 110);
+
+const setup = "create table t (id int primary key, n int); insert into t values (1, 0), (2, 0);";
+const read = "select n from t where id = 1;";
+const lock = (id: number) => `update t set n = n + 1 where id = ${id};`;
+const deadlock = {
+  setup,
+  ana: `begin; ${lock(1)} ${lock(2)} commit;`,
+  ben: `begin; ${lock(2)} ${lock(1)} commit;`,
+};
+
+test("without a rule, a deadlock fails the race", async () => {
+  const text = await textOf(deadlock);
+  expect(text).toContain("BROKEN in 8 of 12 interleavings");
+  expect(text).toContain("4: ana failed: 40P01, deadlock; no serial order has this error");
+});
+
+test("with a rule, a deadlock is in the headline, and fails only a strict race", async () => {
+  const found = await race({ ...deadlock, rule: "select min(n) = max(n) from t" });
+  expect(raceText(found, 110)).toContain("the rule holds in all 12 interleavings; 8 deadlock\n");
+  expect([passes(found), passes(found, true)]).toEqual([true, false]);
+  expect(raceText(found, 110, true)).toMatch(/FAILED \(--strict\)[\s\S]*→ failed: 40P01/);
+});
+
+test("without a rule, a serialization failure is reported as needing a retry", async () => {
+  const ana = `begin isolation level repeatable read; ${lock(1)} commit;`;
+  expect(await textOf({ setup, ana })).toContain("in all 4 interleavings; 2 need a retry");
+});
+
+test("without a rule, an error that a serial order has too does not fail the race", async () => {
+  const text = await textOf({ setup, ana: "begin; insert into t values (3, 0); commit;" });
+  expect(text).toContain("the rule holds in all 4 interleavings; 4 end in 23505 (unique violation)");
+});
+
+test.for([
+  ["a later row", "select id = 1 from t order by id"],
+  ["a later column", "select true, false"],
+])("a rule is broken by false in %s", async ([, rule]) => {
+  expect(await textOf({ setup, ana: read, rule: `${rule}` })).toContain("BROKEN in 2 of 2");
+});
+
+test.for<readonly [string, Omit<File, "setup"> & { setup?: string }, number, string]>([
+  [
+    "an unknown column in a rule",
+    { ana: read, rule: "select /*ana.nn*/0 = 0" },
+    8,
+    "no statement of ana read a column nn (columns read: n)",
+  ],
+  [
+    "a transaction left open",
+    { ana: `${read}\nbegin; ${lock(1)}`, ben: read },
+    5,
+    "ana leaves this transaction open; end it with commit or rollback",
+  ],
+  [
+    "no commit in any interleaving",
+    { ana: "insert into t values (1, 0);", ben: `begin; ${read} rollback;` },
+    3,
+    "no transaction commits in any interleaving, so nothing was tested (ana failed: 23505, unique violation; ben rolled back)",
+  ],
+  [
+    "a setup statement that fails",
+    { setup: `${setup}\ninsert into t values (1, 0);\nselect 1;`, ana: read },
+    3,
+    'duplicate key value violates unique constraint "t_pkey"',
+  ],
+])("a file with %s is refused with its line", async ([, file, line, message]) => {
+  await expect(race({ setup, ...file })).rejects.toMatchObject({ line, message });
+});
+
+test("substituted values keep their text and their type", async () => {
+  const values = `'007'::text as a, -5.50 as b, 5::numeric as c, 'ab '::char(3) as d, 0.1::float8 as e,
+    date '2024-01-31' as f, '{1,2}'::int[] as g, 2000000000::bigint as h, true as i`;
+  const checks = [..."abcdefghi"].map((name) => {
+    // A text stays an untyped constant, which takes the type of its context.
+    const mark = name === "a" ? "/*ANA.A*/0::text" : `/*ana.${name}*/0`;
+    return `concat(${mark}) = concat(${name}) and pg_typeof(${mark}) = pg_typeof(${name})`;
+  });
+  const rule = `select ${checks.join(" and ")} is true from (select ${values}) v`;
+  expect(await textOf({ setup, ana: `select ${values};`, rule })).toContain("good in all 2");
+});
+
+test("a setup runs pg_dump output, deferred constraints and statements that need their own transaction", async () => {
+  const dump = String.raw`\restrict abc123
+SET transaction_timeout = 0;
+SELECT pg_catalog.set_config('search_path', '', false);
+CREATE TABLE public.notes (id integer primary key, body text, next int references public.notes initially deferred);
+ALTER TABLE public.notes OWNER TO shop_owner;
+GRANT SELECT ON TABLE public.notes TO "Reader", auditor;
+INSERT INTO public.notes VALUES (0, 'first', 1);
+COPY public.notes (id, body, next) FROM stdin;
+1	it's; -- a\ttab	\N
+\.
+CREATE INDEX CONCURRENTLY ON public.notes (body);
+BEGIN; DELETE FROM public.notes; ROLLBACK;
+\unrestrict abc123`;
+  const rule = String.raw`select count(*) = 1 from notes where body = e'it''s; -- a\ttab' and next is null`;
+  expect(await textOf({ setup: dump, ana: "table notes;", rule })).toContain("good in all 2");
+});
+
+test("a long trace shows the conflicting statements and the changed tables, and folds the rest", async () => {
+  const others = [..."abcdefgh"];
+  const reads = others.map((name) => `table ${name};`).join(" ");
+  const text = await textOf({
+    setup: `${setup} ${others.map((name) => `create table ${name} (n int);`).join(" ")}`,
+    ana: `begin; ${read} ${reads} update t set n = /*n*/0 + 1 where id = 1; commit;`,
+    rule: "select n = 2 from t where id = 1",
+  });
+  expect(text.slice(text.indexOf("The simplest"))).toMatchInlineSnapshot();
+});
+
+test("LISTEN, a transaction that always fails, and the default rule's comparison are noted", async () => {
+  const text = await textOf({ setup, ana: "listen jobs;", ben: "insert into t values (1, 0);" });
+  expect(text).toContain("Note: ben fails in every interleaving.\nNote: LISTEN is not explored");
+  expect(await textOf({ setup, ana: `${read} ${lock(1)}` })).toContain("write a rule");
+});
