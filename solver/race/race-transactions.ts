@@ -56,10 +56,8 @@ async function raceIn(
     };
     const explored = [];
     for (const level of levels) {
-      const judge =
-        file.rules.length > 0
-          ? rulesJudge(world.observer, file)
-          : serialJudge(world, calls, { level, varying });
+      const own = rulesJudge(world.observer, file);
+      const judge = rules.length > 0 ? own.judge : serialJudge(world, calls, { level, varying });
       const found = await raceLevel(world, calls, {
         level,
         judge,
@@ -70,7 +68,9 @@ async function raceIn(
         onRun: (runs) => onRun?.(level, runs),
         onViolation: (sofar) => onViolation?.(write([{ level, ...sofar }])),
       });
-      explored.push({ level, ...found });
+      const isPass = !found.isBroken && found.undecided === undefined;
+      const notes = [...(found.notes ?? []), ...(isPass ? own.notes() : [])];
+      explored.push({ level, ...found, notes });
       if (found.isBroken && stopsAtFirst === true) break;
     }
     const race = write(explored);

@@ -64,6 +64,12 @@ test.for([
   expect(await textOf({ setup, ana: read, rule: `${rule}` })).toContain("BROKEN in 2 of 2");
 });
 
+test("a rule that is null in every interleaving holds, with a note", async () => {
+  expect(await textOf({ setup, ana: read, rule: "select max(n) > 0 from t where id = 3" })).toContain(
+    'Note: The rule "it is right" is null in every interleaving, so it checks nothing.',
+  );
+});
+
 test.for<readonly [string, Omit<File, "setup"> & { setup?: string }, number, string]>([
   [
     "an unknown column in a rule",
@@ -127,7 +133,7 @@ test("a long trace shows the conflicting statements and the changed tables, and 
   const others = [..."abcdefgh"];
   const reads = others.map((name) => `table ${name};`).join(" ");
   const text = await textOf({
-    setup: `${setup} ${others.map((name) => `create table ${name} (n int);`).join(" ")}`,
+    setup: `${setup} ${others.map((name) => `create table ${name} (m int);`).join(" ")}`,
     ana: `begin; ${read} ${reads} update t set n = /*n*/0 + 1 where id = 1; commit;`,
     rule: "select n = 2 from t where id = 1",
   });

@@ -5,12 +5,19 @@ import { fillMarks, findName, type Value } from "./marks.ts";
 import { columnOf, type Read } from "./program.ts";
 import type { RaceFile } from "./race-file.ts";
 
-/** Returns a judge for a file's rules. As in a CHECK, false breaks a rule and null does not. */
-export function rulesJudge(observer: Observer, { transactions, rules }: RaceFile): Judge {
+export type RulesJudge = {
+  readonly judge: Judge;
+  /** Names the rules that have returned nothing but nulls. */
+  readonly notes: () => readonly string[];
+};
+
+/** Returns a judge for a file's rules. As in a CHECK, false in any row breaks a rule, and null does not. */
+export function rulesJudge(observer: Observer, { transactions, rules }: RaceFile): RulesJudge {
+  const checked = rules.map(() => false);
   const names = transactions.map(({ name }) => name);
   /** By transaction: what it read when it last succeeded, which gives the nulls of a failed one their types. */
   const lastRead = new Map<number, Read>();
-  return async ({ ended }) => {
+  const judge: Judge = async ({ ended }) => {
     const readBy = (of: string, column: string, line: number): Value => {
       const who = names.indexOf(findName(names, of) ?? "");
       const end = ended[who];
@@ -25,14 +32,20 @@ export function rulesJudge(observer: Observer, { transactions, rules }: RaceFile
       const filled = fillMarks(text, ({ of, column }) =>
         of === undefined ? undefined : readBy(of, column, line),
       );
-      if (await isFalse(observer, filled, line)) broken.push(at);
+      const rows = await rowsOf(observer, filled, line);
+      checked[at] ||= rows.length === 0 || rows.some(([first]) => first !== null);
+      if (rows.some((row) => row.includes(false))) broken.push(at);
     }
     return broken;
   };
+  const notes = () =>
+    rules
+      .filter((_, at) => !checked[at])
+      .map(({ name }) => `The rule "${name}" is null in every interleaving, so it checks nothing.`);
+  return { judge, notes };
 }
 
-/** Returns whether any row of a rule's result contains false. */
-async function isFalse(observer: Observer, text: string, line: number): Promise<boolean> {
+async function rowsOf(observer: Observer, text: string, line: number): Promise<unknown[][]> {
   const { rows, fields } = await observer
     .query<unknown[]>({ text, rowMode: "array" })
     .catch((error: unknown) => {
@@ -42,5 +55,5 @@ async function isFalse(observer: Observer, text: string, line: number): Promise<
   if (fields.length === 0 || rows.some(isOther)) {
     throw new RaceProblem("a rule must return true or false", line);
   }
-  return rows.some((row) => row.includes(false));
+  return rows;
 }
