@@ -34,6 +34,7 @@ const contents = {
       "docs/race/quick-start.md",
       "docs/race/expect-no-race.md",
       "docs/race/sql-files.md",
+      "docs/race/verdicts.md",
       "docs/race/limitations.md",
       "docs/bosatsu/README.md",
       "docs/bosatsu/tools.md",

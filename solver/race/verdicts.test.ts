@@ -54,7 +54,9 @@ test("without a rule, a serialization failure is reported as needing a retry", a
 
 test("without a rule, an error that a serial order has too does not fail the race", async () => {
   const text = await textOf({ setup, ana: "begin; insert into t values (3, 0); commit;" });
-  expect(text).toContain("the rule holds in all 4 interleavings; 4 end in 23505 (unique violation)");
+  expect(text).toContain(
+    "the rule holds in all 4 interleavings; 4 end in 23505 (unique violation)",
+  );
 });
 
 test.for([
@@ -65,9 +67,9 @@ test.for([
 });
 
 test("a rule that is null in every interleaving holds, with a note", async () => {
-  expect(await textOf({ setup, ana: read, rule: "select max(n) > 0 from t where id = 3" })).toContain(
-    'Note: The rule "it is right" is null in every interleaving, so it checks nothing.',
-  );
+  expect(
+    await textOf({ setup, ana: read, rule: "select max(n) > 0 from t where id = 3" }),
+  ).toContain('Note: The rule "it is right" is null in every interleaving, so it checks nothing.');
 });
 
 test.for<readonly [string, Omit<File, "setup"> & { setup?: string }, number, string]>([
@@ -137,7 +139,29 @@ test("a long trace shows the conflicting statements and the changed tables, and 
     ana: `begin; ${read} ${reads} update t set n = /*n*/0 + 1 where id = 1; commit;`,
     rule: "select n = 2 from t where id = 1",
   });
-  expect(text.slice(text.indexOf("The simplest"))).toMatchInlineSnapshot();
+  expect(text.slice(text.indexOf("The simplest"))).toMatchInlineSnapshot(`
+    "The simplest interleaving that breaks "it is right" at read committed:
+
+        ana                                                  ben
+        ───                                                  ───
+    1   begin; select n from t where id = 1
+        → n 0
+        … 8 other statements
+    10                                                       begin; select n from t where id = 1
+                                                             → n 0
+                                                             … 8 other statements
+    19                                                       update t set n = 0 + 1 where id = 1
+                                                             → UPDATE 1
+    20                                                       commit
+    21  update t set n = 0 + 1 where id = 1
+        → UPDATE 1
+    22  commit
+
+    Final state:
+      t: id 1, n 1; id 2, n 0
+      (8 unchanged tables)
+    "
+  `);
 });
 
 test("LISTEN, a transaction that always fails, and the default rule's comparison are noted", async () => {

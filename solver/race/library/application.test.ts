@@ -51,7 +51,9 @@ describe("errors", () => {
   test("an exception that no serial order throws fails although the rule holds", async () => {
     const getOrCreate: Work = async (pool) => {
       if ((await pool.query("select from t where id = 3")).rowCount === 1) return 3;
-      const created = await pool.query("insert into t values (3) on conflict do nothing returning id");
+      const created = await pool.query(
+        "insert into t values (3) on conflict do nothing returning id",
+      );
       return created.rows[0].id;
     };
     await expect(twice(getOrCreate, { rule })).rejects.toThrow(
@@ -135,7 +137,8 @@ describe("state outside the database", () => {
       ana: (pool) => Promise.all([pool.query(add), pool.query(copy)]),
       ben: countOf,
     };
-    const rule = async (db: pg.Pool) => (await db.query("select from t where n = 1")).rowCount === 2;
+    const rule = async (db: pg.Pool) =>
+      (await db.query("select from t where n = 1")).rowCount === 2;
     await expect(expectNoRace({ schema, calls, rule })).rejects.toThrow("run in reverse order");
   });
 
@@ -170,11 +173,16 @@ describe("the pool", () => {
         })(pool);
       },
     ],
-    ["leads a pool that takes it for options to the race", (pool) => new pg.Pool(pool as never).query(add)],
+    [
+      "leads a pool that takes it for options to the race",
+      (pool) => new pg.Pool(pool as never).query(add),
+    ],
     ["reads a query's getters", (pool) => pool.query(new Tagged())],
     [
       "calls a query's callback field",
-      withClient((client) => new Promise((callback) => client.query({ text: add, callback } as never))),
+      withClient(
+        (client) => new Promise((callback) => client.query({ text: add, callback } as never)),
+      ),
     ],
     [
       "runs a query that the call does not await",
@@ -198,7 +206,9 @@ describe("the pool", () => {
         for (const name of ["connect", "acquire", "release"] as const) {
           pool.on(name, () => events.push(name));
         }
-        pool.on("connect", (client) => client.on("notice", ({ message }) => events.push(`${message}`)));
+        pool.on("connect", (client) =>
+          client.on("notice", ({ message }) => events.push(`${message}`)),
+        );
         await pool.query(`do $$ begin raise notice 'hello'; ${add}; end $$`);
         await withClient(async () => undefined)(pool);
         expect(events.join()).toBe("connect,acquire,hello,release,acquire,release");
