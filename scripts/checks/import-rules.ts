@@ -57,6 +57,7 @@ const table: readonly (readonly [files: string, deny: readonly string[], message
   ["solver/program/**", [...belowSolverApi, ...folders("admission", "interleaving", "orders")], "program/ reads compiled packages and decides nothing."],
   ["solver/admission/**", [...belowSolverApi, ...folders("interleaving")], "Admission imports only the formats, bosatsu/, program/ and orders/."],
   ["solver/interleaving/**", [...belowSolverApi, ...folders("admission")], "The interleaving checker imports only the formats, bosatsu/, program/ and orders/."],
+  ["solver/postgres/**", ["@receipts/disk/**", shell, ...programs, ...outsideSolver, ...folders("interleaving", "race")], "The database writer imports only admission and the modules below it."],
   ["solver/race/**", ["@receipts/disk/**", "@receipts/command-line/**", ...programs, ...outsideSolver, ...folders("admission", "bosatsu", "interleaving")], "The race checker is independent of Bosatsu and starts its own server."],
 
   ["ledger/**", [...disk, shell, ...programs, ...folders("solver", "scripts", "site")], "The ledger does not import the solver, and runs in a browser."],

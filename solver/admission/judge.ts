@@ -65,7 +65,7 @@ export function load(compiled: Compiled, options: Partial<JudgeOptions> = {}): L
 }
 
 /** Returns the position of each key. Sums come after the keys and are left out. */
-function placesOf({ keys }: Question): ReadonlyMap<string, number> {
+export function placesOf({ keys }: Question): ReadonlyMap<string, number> {
   const places = new Map<string, number>();
   for (const { key, sumOf } of keys) if (sumOf === undefined) places.set(key, places.size);
   return places;

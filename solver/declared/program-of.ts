@@ -28,3 +28,13 @@ export async function programOf(
   }
   return { ...generated, sha256: await sha256OfText(text) };
 }
+
+/** Converts the JSON rules among the sources. Returns a message on error. */
+export async function programsOf(
+  given: readonly Source[],
+): Promise<{ readonly sources: readonly GivenFile[]; readonly isDeclared: boolean } | string> {
+  const made = await Promise.all(given.map((source) => programOf(source)));
+  const sources = made.filter((each) => typeof each !== "string");
+  const isDeclared = given.some(({ path }) => path.endsWith(".json"));
+  return made.find((each) => typeof each === "string") ?? { sources, isDeclared };
+}

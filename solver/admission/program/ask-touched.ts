@@ -58,7 +58,8 @@ function addNeeded(
   }
 }
 
-function newBalance({ specification, evaluation }: Program, key: string): Int | undefined {
+/** Returns the default balance of a key that the state lacks, if the program has one. */
+export function newBalance({ specification, evaluation }: Program, key: string): Int | undefined {
   const { newKey } = specification;
   if (newKey === undefined) return undefined;
   const balance = dataIn(evaluation.call(newKey, key));

@@ -81,8 +81,9 @@ function readerOf(tag: string, keep: (text: string) => string): Reader | undefin
 /** Any number of up to 15 digits is a safe integer. */
 const digitsMax = 15;
 
-/** Reads a small integer in canonical decimal form. Returns undefined for anything else. */
+/** Reads a small integer, or its canonical decimal form. Returns undefined for anything else. */
 export function readInt(json: ExactJson | undefined): number | undefined {
+  if (typeof json === "bigint") return Number.isSafeInteger(Number(json)) ? Number(json) : undefined;
   if (typeof json !== "string") return undefined;
   const isNegative = json.charCodeAt(0) === 0x2d;
   const start = isNegative ? 1 : 0;

@@ -84,6 +84,24 @@ export function readRequests(
   };
 }
 
+/** Reads operations one at a time, for callers that judge many batches with one program. */
+export type RequestReader = Pick<ReadBatch, "shown"> & {
+  /** Throws a `FaultError` if the operation does not fit its handler. */
+  readonly read: (operation: BatchOperation, faultAt: FaultAt) => Request;
+};
+
+export function requestReader(program: Program): RequestReader {
+  const reading = readingFor(program);
+  return {
+    read: (operation, faultAt) => {
+      const request = requestOf(operation, reading, faultAt);
+      if (request instanceof FaultError) throw request;
+      return request;
+    },
+    shown: (request) => shownInput(request, reading),
+  };
+}
+
 /** Returns how many batches have left the operation out, or undefined if it is new. */
 export function ageOf(operation: BatchOperation | Deferred | undefined): number | undefined {
   return operation !== undefined && "age" in operation ? operation.age : undefined;

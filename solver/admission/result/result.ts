@@ -127,7 +127,8 @@ function componentIn(
   };
 }
 
-function replayIn({ question, requests, replay, texts }: Judged, notRun: boolean): AdmissionReplay {
+/** Returns the `replay` field of a result. */
+export function replayIn({ question, requests, replay, texts }: Judged, notRun: boolean): AdmissionReplay {
   const { orders, steps, subsets, drift } = replay;
   if (drift !== undefined) {
     return { status: "drift", orders, steps, subsets, drift: driftIn(drift) };

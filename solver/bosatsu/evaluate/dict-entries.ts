@@ -34,6 +34,15 @@ type Numbering = {
   limit: number;
   /** The sorted position of each key, valid until a key is added. */
   ranks: readonly number[];
+  watcher?: DictWatcher | undefined;
+};
+
+/** Observes the accesses whose outcome would differ if the dictionary had more keys. */
+export type DictWatcher = {
+  /** A program looked up or removed a key that has no entry. */
+  readonly missed: (key: Value) => void;
+  /** A program listed all entries. */
+  readonly listed: () => void;
 };
 
 const limitAtFirst = 64;
@@ -108,6 +117,7 @@ function renumbered(entries: Entries): Entries {
   if (kept.length * 2 > numbering.keys.length) return entries;
   let fresh = noEntries(numbering.order);
   fresh.numbering.limit = Math.max(limitAtFirst, kept.length * 2);
+  fresh.numbering.watcher = numbering.watcher;
   for (const [key, value] of kept) fresh = withEntry(fresh, key, value);
   return fresh;
 }

@@ -2,6 +2,7 @@ import type { Data, Fn, Value } from "../tree/value.ts";
 import { none, some } from "../tree/value.ts";
 import { dataOf, fieldOf, listOf } from "./data.ts";
 import {
+  type DictWatcher,
   type Entries,
   entryOf,
   gatherEntries,
@@ -42,6 +43,13 @@ export function gatherDict(empty: Value): {
   return { add, gathered: () => dictOf(empty, gathered()) };
 }
 
+/** Attaches a watcher to a dictionary from `gatherDict`, and to all that are derived from it. */
+export function watchDict(dict: Value, watcher: DictWatcher): void {
+  const held = fieldOf(dataOf(dict), 2);
+  if (!isEntries(held)) throw new TypeError("only a native dictionary can be watched");
+  held.numbering.watcher = watcher;
+}
+
 /** Tells whether `nativeDict` replaces this Predef function. */
 export function isNativeDict(name: string): boolean {
   return ["get_key", "add_key", "remove_key", "items"].includes(name);
@@ -59,7 +67,9 @@ export function nativeDict(name: string, written: Fn): Fn | undefined {
         const entries = entriesIn(dict);
         if (entries === undefined) return written(dict, key);
         const value = entryOf(entries, key);
-        return value === undefined ? none : some(value);
+        if (value !== undefined) return some(value);
+        entries.numbering.watcher?.missed(key);
+        return none;
       };
     case "add_key":
       return (dict: Value, key: Value, value: Value) => {
@@ -71,12 +81,15 @@ export function nativeDict(name: string, written: Fn): Fn | undefined {
       return (dict: Value, key: Value) => {
         const entries = entriesIn(dict);
         if (entries === undefined) return written(dict, key);
-        return dictOf(dict, withoutEntry(entries, key));
+        const left = withoutEntry(entries, key);
+        if (left === entries) entries.numbering.watcher?.missed(key);
+        return dictOf(dict, left);
       };
     case "items":
       return (dict: Value) => {
         const entries = entriesIn(dict);
         if (entries === undefined) return written(dict);
+        entries.numbering.watcher?.listed();
         return listOf(inOrder(entries).map(([key, value]) => [0, key, value]));
       };
     default:

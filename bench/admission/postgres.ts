@@ -1,0 +1,197 @@
+import pg from "pg";
+import { installations, startServer } from "../../scripts/servers/postgres.ts";
+import { filesOf } from "../../solver/init/templates.ts";
+import { type Admitter, openAdmitter } from "../../solver/postgres/index.ts";
+import { type FigurePlan, type Found, Missing, type Part, type Sample } from "../harness/part.ts";
+
+const accounts = 10_000;
+const inFlightCounts = [1, 16, 100, 1000] as const;
+/** The baseline's connections. More of them lower its throughput. */
+const connections = 16;
+const turnSeconds = 0.8;
+
+type Workload = {
+  readonly name: string;
+  /** The share of transfers that go to one account. */
+  readonly hotShare: number;
+  readonly title: FigurePlan["title"];
+  /** The throughput to reach, as a multiple of the baseline, by operations in flight. */
+  readonly targets: Readonly<Record<number, number>>;
+};
+
+const workloads: readonly Workload[] = [
+  {
+    name: "hot",
+    hotShare: 0.9,
+    title: { en: "90% to one account", ja: "90% が一つの口座宛て" },
+    targets: { 100: 5, 1000: 15 },
+  },
+  {
+    name: "uniform",
+    hotShare: 0,
+    title: { en: "uniform accounts", ja: "口座は一様" },
+    targets: { 100: 1.5, 1000: 4 },
+  },
+];
+
+/** Measures transfers through `submit`, with durable commits and full replay, beside one tuned statement each. */
+export const postgresParts: readonly Part[] = workloads.map((workload) => ({
+  name: `postgres-${workload.name}`,
+  slow: true,
+  roundsMax: 5,
+  figures: inFlightCounts.flatMap((inFlight) => plansOf(workload, inFlight)),
+  measure: (rounds) => measure(workload, rounds),
+}));
+
+function idOf({ name }: Workload, inFlight: number, what: keyof Turn): string {
+  return `admission/postgres-${name}-${inFlight}${what === "rate" ? "" : `-${what}`}`;
+}
+
+function plansOf(workload: Workload, inFlight: number): readonly FigurePlan[] {
+  const count = inFlight.toLocaleString("en-US");
+  const en = `${workload.title.en}, ${count} in flight`;
+  const ja = `（${workload.title.ja}、同時 ${count} 件）`;
+  const pool = Math.min(inFlight, connections);
+  const reference = {
+    en: `one hand-tuned SQL statement per transfer, ${pool} connection${pool === 1 ? "" : "s"}`,
+    ja: `振替ごとに手で調整した SQL 1 文（接続 ${pool}）`,
+  };
+  const limit = workload.targets[inFlight];
+  const latency = (percentile: "p50" | "p99"): FigurePlan => ({
+    id: idOf(workload, inFlight, percentile),
+    title: {
+      en: `${percentile} latency of submit, ${en}`,
+      ja: `submit の ${percentile} レイテンシ${ja}`,
+    },
+    unit: "ms",
+    better: "less",
+    reference,
+    target: null,
+  });
+  return [
+    {
+      id: idOf(workload, inFlight, "rate"),
+      title: { en: `transfers committed to PostgreSQL, ${en}`, ja: `PostgreSQL への振替のコミット${ja}` },
+      unit: "per second",
+      better: "more",
+      reference,
+      target: limit === undefined ? null : { of: "ratio", limit },
+    },
+    latency("p50"),
+    latency("p99"),
+  ];
+}
+
+const schema = `
+create table accounts (account text primary key, balance bigint not null check (balance >= 0));
+create table plain_accounts (like accounts including all);
+create table plain_applied (id text collate "C" primary key);
+insert into accounts select 'a' || g, 1000000 from generate_series(0, ${accounts - 1}) as g;
+insert into plain_accounts table accounts;
+analyze accounts, plain_accounts`;
+
+/** One round trip: locks both rows in key order, records the id and moves the amount. */
+const plainTransfer = `
+with locked as (select account from plain_accounts where account in ($1, $2) order by account for update),
+recorded as (insert into plain_applied values ($4))
+update plain_accounts a
+set balance = balance + case when a.account = $1 then -$3::bigint else $3::bigint end
+from locked where a.account = locked.account`;
+
+async function measure(workload: Workload, rounds: number): Promise<Found> {
+  const [installation] = await installations();
+  if (installation === undefined) throw new Missing("no-server");
+  const durable = { fsync: "on", full_page_writes: "on", min_wal_size: "1GB", max_wal_size: "4GB" };
+  const server = await startServer(installation, { settings: durable });
+  const pool = new pg.Pool({ connectionString: server.url(), max: connections });
+  // Stopping the server can overtake the pool's disconnects.
+  pool.on("error", () => undefined);
+  let admitter: Admitter | undefined;
+  try {
+    await pool.query(schema);
+    const path = "transfer.bosatsu";
+    admitter = await openAdmitter({
+      sources: [{ path, text: filesOf("transfer").get(path) ?? "" }],
+      database: server.url(),
+      table: "accounts",
+      keyColumn: "account",
+      balanceColumn: "balance",
+      onNotice: () => undefined,
+    });
+    return { figures: await compare(workload, { pool, admitter }, rounds) };
+  } finally {
+    await admitter?.close();
+    await pool.end();
+    await server.stop();
+  }
+}
+
+async function compare(
+  workload: Workload,
+  { pool, admitter }: { readonly pool: pg.Pool; readonly admitter: Admitter },
+  rounds: number,
+): Promise<Found["figures"]> {
+  const next = transfers(workload.hotShare);
+  const plain = () => {
+    const { id, input } = next();
+    const values = [input.source, input.target, input.amount, id];
+    return pool.query({ name: "transfer", text: plainTransfer, values });
+  };
+  const submit = async () => {
+    const { verdict, reasons } = await admitter.submit(next());
+    if (verdict !== "admitted") throw new Error(`a transfer is ${verdict}: ${reasons.join(" ")}`);
+  };
+  const figures: Record<string, Sample[]> = {};
+  for (const inFlight of inFlightCounts.toReversed()) {
+    // The first round opens connections and warms up the code.
+    for (let round = 0; round <= rounds; round += 1) {
+      const [reference, value] = [await turnOf(plain, inFlight), await turnOf(submit, inFlight)];
+      for (const what of round === 0 ? [] : (["rate", "p50", "p99"] as const)) {
+        const id = idOf(workload, inFlight, what);
+        figures[id] = [...(figures[id] ?? []), { value: value[what], reference: reference[what] }];
+      }
+    }
+  }
+  return figures;
+}
+
+/** Returns a generator of transfers between different accounts, from a fixed seed. */
+function transfers(hotShare: number) {
+  let seed = 1;
+  let count = 0;
+  const random = (): number => {
+    seed = (seed * 48_271) % 2_147_483_647;
+    return seed / 2_147_483_647;
+  };
+  const account = (): number => 1 + Math.floor(random() * (accounts - 1));
+  return () => {
+    const source = account();
+    const target = random() < hotShare ? 0 : account();
+    const amount = 1 + Math.floor(random() * 50);
+    const input = { source: `a${source}`, target: `a${target === source ? 0 : target}`, amount };
+    count += 1;
+    return { id: `o${count}`, operation: "transfer", input };
+  };
+}
+
+/** Transfers per second, and latencies in milliseconds that include waiting for a connection or a batch. */
+type Turn = { readonly rate: number; readonly p50: number; readonly p99: number };
+
+/** Keeps `inFlight` transfers pending: each caller starts its next one when the last is committed. */
+async function turnOf(transfer: () => Promise<unknown>, inFlight: number): Promise<Turn> {
+  const latencies: number[] = [];
+  const start = performance.now();
+  const caller = async (): Promise<void> => {
+    for (let sent = performance.now(); sent < start + turnSeconds * 1000; ) {
+      await transfer();
+      const done = performance.now();
+      latencies.push(done - sent);
+      sent = done;
+    }
+  };
+  await Promise.all(Array.from({ length: inFlight }, caller));
+  const rate = (latencies.length / (performance.now() - start)) * 1000;
+  const sorted = Float64Array.from(latencies).sort();
+  const percentile = (share: number): number => sorted[Math.ceil(sorted.length * share) - 1] ?? 0;
+  return { rate, p50: percentile(0.5), p99: percentile(0.99) };
+}

@@ -1,0 +1,26 @@
+import { withOwn } from "../admission/judge.ts";
+import { compile } from "../bosatsu/compile.ts";
+import type { Source } from "../bosatsu/tree/source.ts";
+import { problemsText } from "../program/diagnostics.ts";
+import { AdmissionError } from "./error.ts";
+import { type Model, modelOf } from "./model.ts";
+import { asAdmissionError } from "./solver-errors.ts";
+
+type Sources = { readonly sources: readonly Source[]; readonly isDeclared?: boolean | undefined };
+
+/** Compiles Bosatsu sources, and passes lint warnings to `warn`. Throws an `AdmissionError` on errors. */
+export function compileModel(
+  { sources, isDeclared = false }: Sources,
+  lints: "error" | "warn",
+  warn: (message: string) => void,
+): Model {
+  const compilation = compile(sources, { lints });
+  const problems = problemsText({ ...compilation, ok: true }, "").trimEnd();
+  if (compilation.failed) throw new AdmissionError("setup", problems);
+  if (problems !== "") warn(problems);
+  try {
+    return modelOf(withOwn(compilation, sources), isDeclared);
+  } catch (error) {
+    throw asAdmissionError(error, compilation.texts, "setup");
+  }
+}

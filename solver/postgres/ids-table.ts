@@ -1,0 +1,78 @@
+import { createHash } from "node:crypto";
+import { findRelation, pathOf, quoted, type Relation } from "./catalog.ts";
+import { AdmissionError } from "./error.ts";
+import { QueryFailure, type Session } from "./session.ts";
+import { requirePrivilege, type Table } from "./table.ts";
+
+/** The table that records each applied operation, in the transaction that applies it. */
+export type IdsTable = { readonly name: string; readonly sql: string };
+
+export type IdsOptions = {
+  readonly idsTable?: string | undefined;
+  readonly isDryRun: boolean;
+  readonly onNotice: (message: string) => void;
+};
+
+const definition = `(id text collate "C" primary key, operation text not null, input text not null, applied_at timestamptz not null default now())`;
+
+/** Returns the ids table, and creates it on first use. A dry run gets undefined instead of creating it. */
+export async function openIdsTable(
+  session: Session,
+  table: Table,
+  { idsTable, isDryRun, onNotice }: IdsOptions,
+): Promise<IdsTable | undefined> {
+  const given = idsTable === undefined ? [defaultName(table)] : pathOf(idsTable);
+  const path = given.length === 1 ? [table.schema, ...given] : given;
+  const sql = quoted(...path);
+  let relation = await findRelation(session, path);
+  if (relation === undefined) {
+    if (isDryRun) return undefined;
+    const failure = await create(session, sql);
+    // If creation failed, another process may have won the race.
+    relation = await findRelation(session, path);
+    if (relation === undefined) {
+      throw new AdmissionError(
+        "setup",
+        `The table of applied ids cannot be created (${failure}); the owner can run: create table ${sql} ${definition}.`,
+      );
+    }
+    if (failure === undefined) onNotice(`Created the table ${sql} to record applied ids.`);
+  }
+  check(relation, sql, isDryRun);
+  return { name: relation.name, sql };
+}
+
+/** PostgreSQL truncates longer identifiers, which could give two tables the same ids. */
+const identifierBytes = 63;
+
+function defaultName({ name, balance }: Table): string {
+  const whole = `yichus_applied_${name}_${balance.name}`;
+  if (Buffer.byteLength(whole) <= identifierBytes) return whole;
+  return `yichus_applied_${createHash("sha256").update(whole).digest("hex").slice(0, 16)}`;
+}
+
+/** Returns the server's message if the table could not be created. */
+async function create(session: Session, sql: string): Promise<string | undefined> {
+  try {
+    await session({ text: `create table ${sql} ${definition}` });
+    return undefined;
+  } catch (error) {
+    if (error instanceof QueryFailure && error.state !== undefined) return error.message;
+    throw error;
+  }
+}
+
+function check({ isTable, columns }: Relation, sql: string, isDryRun: boolean): void {
+  const used = ["id", "operation", "input"].flatMap(
+    (wanted) => columns.find(({ name, type }) => name === wanted && type === "text") ?? [],
+  );
+  const [id] = used;
+  if (!isTable || used.length < 3 || id?.isUnique !== true || !id.isDeterministic) {
+    throw new AdmissionError(
+      "setup",
+      `${sql} exists but is not a table of applied ids; choose another name with --ids-table.`,
+    );
+  }
+  requirePrivilege("select", used, sql);
+  if (!isDryRun) requirePrivilege("insert", used, sql);
+}

@@ -1,0 +1,82 @@
+import { programsOf } from "../declared/program-of.ts";
+import { searchBoundDefault, searchBoundMax } from "../limits.ts";
+import { batcherOf } from "./batcher.ts";
+import { compileModel } from "./compile-model.ts";
+import { AdmissionError } from "./error.ts";
+import { openTarget } from "./open-target.ts";
+import { readOperation } from "./read-operation.ts";
+import { asAdmissionError } from "./solver-errors.ts";
+import type { Admitter, AdmitterOptions } from "./types.ts";
+
+// The public API of `yichus/postgres`.
+
+export type { Operation, Source } from "../index.ts";
+// biome-ignore lint/performance/noBarrelFile: this is the package's entry point.
+export { AdmissionError, type AdmissionErrorCode } from "./error.ts";
+export type { Admitter, AdmitterOptions, Verdict } from "./types.ts";
+
+const batchMaxDefault = 1000;
+const queueMaxDefault = 10000;
+
+/**
+ * Compiles the sources, connects to the database and checks the table. Rejects with an `AdmissionError`.
+ *
+ *     const admitter = await openAdmitter({ sources, database, table, keyColumn, balanceColumn });
+ *     const { verdict, reasons } = await admitter.submit({ id: "t1", operation: "transfer", input });
+ *     await admitter.close();
+ */
+export async function openAdmitter(options: AdmitterOptions): Promise<Admitter> {
+  checkOptions(options);
+  const {
+    batchMax = batchMaxDefault,
+    queueMax = queueMaxDefault,
+    searchBound = searchBoundDefault,
+    lints = "error",
+    onNotice = (message) => void process.stderr.write(`yichus: ${message}\n`),
+  } = options;
+  const declared = await programsOf(options.sources);
+  if (typeof declared === "string") throw new AdmissionError("setup", declared);
+  const model = compileModel(declared, lints, onNotice);
+  const target = await openTarget(model, {
+    ...options,
+    searchBound,
+    onNotice,
+    mode: "greedy",
+    replay: "all",
+    isDryRun: false,
+    failsOnReuse: false,
+  });
+  const { enqueue, close } = batcherOf(target, { batchMax, queueMax });
+  return {
+    submit: (operation) =>
+      new Promise((resolve, reject) => {
+        try {
+          enqueue({ entry: readOperation(model, operation), resolve, reject });
+        } catch (error) {
+          reject(asAdmissionError(error, model.texts, "operation"));
+        }
+      }),
+    close,
+  };
+}
+
+const ranges = [
+  ["scale", 0, 18],
+  ["batchMax", 1, 1_000_000],
+  ["queueMax", 1, 10_000_000],
+  ["searchBound", 0, searchBoundMax],
+] as const;
+
+function checkOptions(options: AdmitterOptions): void {
+  const wrong = (name: string, expected: string) =>
+    new AdmissionError("setup", `The option ${name} must be ${expected}.`);
+  if (!Array.isArray(options?.sources)) throw wrong("sources", "an array of { path, text }");
+  for (const name of ["database", "table", "keyColumn", "balanceColumn"] as const) {
+    if (typeof options[name] !== "string") throw wrong(name, "a string");
+  }
+  for (const [name, least, most] of ranges) {
+    const value = options[name] ?? least;
+    if (Number.isInteger(value) && value >= least && value <= most) continue;
+    throw wrong(name, `an integer from ${least} to ${most}`);
+  }
+}

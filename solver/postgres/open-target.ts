@@ -1,0 +1,35 @@
+import type { Target } from "./commit-batch.ts";
+import { connectionTo } from "./connection.ts";
+import { AdmissionError } from "./error.ts";
+import { type IdsOptions, openIdsTable } from "./ids-table.ts";
+import type { JudgeSettings } from "./judge-rows.ts";
+import type { Model } from "./model.ts";
+import { checkNamedKeys } from "./named-keys.ts";
+import { QueryFailure } from "./session.ts";
+import { inspectTable, type TableOptions } from "./table.ts";
+
+type TargetOptions = TableOptions &
+  IdsOptions &
+  JudgeSettings &
+  Pick<Target, "failsOnReuse"> & { readonly database: string };
+
+/** Connects and checks the tables. The caller must drop the target's connection. */
+export async function openTarget(model: Model, options: TargetOptions): Promise<Target> {
+  const { searchBound, mode, replay, isDryRun, failsOnReuse } = options;
+  const connection = connectionTo(options.database);
+  const writes = model.program.specification.newKey === undefined ? "update" : "create";
+  try {
+    const session = await connection.session();
+    const table = await inspectTable(session, options, isDryRun ? "read" : writes);
+    for (const warning of await checkNamedKeys(session, table, model.program)) {
+      options.onNotice(warning);
+    }
+    const ids = await openIdsTable(session, table, options);
+    return { connection, model, table, ids, searchBound, mode, replay, isDryRun, failsOnReuse };
+  } catch (error) {
+    await connection.drop();
+    if (!(error instanceof QueryFailure)) throw error;
+    const { message, cause } = error;
+    throw new AdmissionError("database", `The database cannot be used: ${message}.`, { cause });
+  }
+}

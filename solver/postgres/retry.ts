@@ -1,0 +1,107 @@
+import { setTimeout } from "node:timers/promises";
+import type { Connection } from "./connection.ts";
+import { AdmissionError } from "./error.ts";
+import { QueryFailure, type Session } from "./session.ts";
+
+/** The most times that a transaction restarts because of other writers. */
+export const conflictsMax = 100;
+
+/** The most times that a transaction reconnects. The delay doubles from 5 ms, to about 5 s in total. */
+export const reconnectsMax = 10;
+
+/** Makes `transact` roll back and start again. */
+export class Conflict extends Error {}
+
+/**
+ * Runs `work` until it succeeds. `work` begins the transaction and calls `commit` or rolls back. It runs again
+ * after a conflict or a lost connection, even one during COMMIT, so it must be idempotent.
+ */
+export async function transact<Result>(
+  connection: Connection,
+  work: (session: Session, commit: () => Promise<void>) => Promise<Result>,
+): Promise<Result> {
+  let isInDoubt = false;
+  const commitOn = (session: Session) => async () => {
+    await session({ text: "commit" }).catch((error: unknown) => {
+      isInDoubt ||= isLost(error);
+      throw error;
+    });
+  };
+  const failures = { conflicts: 0, losses: 0 };
+  for (;;) {
+    let session: Session | undefined;
+    try {
+      session = await connection.session();
+      return await work(session, commitOn(session));
+    } catch (error) {
+      await abandon(connection, isUsableAfter(error) ? session : undefined);
+      if (!(await mayRetry(error, failures))) throw isInDoubt ? inDoubt(error) : reported(error);
+    }
+  }
+}
+
+async function abandon(connection: Connection, session: Session | undefined): Promise<void> {
+  if (session === undefined) return connection.drop();
+  await session({ text: "rollback" }).catch(connection.drop);
+}
+
+/** Counts the failure and waits if the server needs time. */
+async function mayRetry(
+  error: unknown,
+  failures: { conflicts: number; losses: number },
+): Promise<boolean> {
+  if (isConflict(error)) {
+    failures.conflicts += 1;
+    return failures.conflicts <= conflictsMax;
+  }
+  if (!isLost(error) || failures.losses === reconnectsMax) return false;
+  await setTimeout(5 * 2 ** failures.losses);
+  failures.losses += 1;
+  return true;
+}
+
+function hasState(error: unknown, states: RegExp): boolean {
+  return error instanceof QueryFailure && states.test(error.state ?? "");
+}
+
+/** Matches serialization failures and deadlocks. */
+function isConflict(error: unknown): boolean {
+  return error instanceof Conflict || hasState(error, /^(?:40001|40P01)$/);
+}
+
+/** Matches no reply at all, connection exceptions, shutdowns, idle timeouts and too many connections. */
+function isLost(error: unknown): boolean {
+  return hasState(error, /^(?:|08...|57P0[1235]|25P03|53300)$/);
+}
+
+/** Matches the SQLSTATE classes that concern the server or the schema. Triggers can raise any other class. */
+function isSystemic(error: unknown): boolean {
+  return hasState(error, /^(?:$|0[8A]|2[58]|3[DF]|4[02]|5[3578]|F0|XX)/);
+}
+
+/** After a failover, for example, the old connection leads to a read-only server. */
+function isUsableAfter(error: unknown): boolean {
+  return isConflict(error) || !isSystemic(error);
+}
+
+function reported(error: unknown): unknown {
+  if (error instanceof Conflict) {
+    return new AdmissionError(
+      "operation",
+      `Nothing was written after ${conflictsMax} retries: ${error.message}.`,
+    );
+  }
+  if (!(error instanceof QueryFailure)) return error;
+  const { message, cause } = error;
+  return isSystemic(error)
+    ? new AdmissionError("database", `Nothing was written: ${message}.`, { cause })
+    : new AdmissionError("operation", `PostgreSQL rejected the write: ${message}.`, { cause });
+}
+
+function inDoubt(cause: unknown): AdmissionError {
+  return new AdmissionError(
+    "unknown outcome",
+    "The connection was lost during COMMIT, so the batch may or may not be applied. Submit it again: applied ids are skipped.",
+    { cause },
+  );
+}

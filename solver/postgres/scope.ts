@@ -1,0 +1,28 @@
+import type { Program } from "../admission/program/program.ts";
+import type { Entry } from "./model.ts";
+
+/** The part of the table and of the specification that a batch depends on. */
+export type Scope = {
+  /** The footprints, and every key of each sum and property that they touch. */
+  readonly keys: ReadonlySet<string>;
+  /** The keys of each of those sums and properties. */
+  readonly groups: readonly (readonly string[])[];
+  /** The program without the sums and properties that the batch cannot change. */
+  readonly program: Program;
+};
+
+export function scopeOf(program: Program, entries: readonly Entry[]): Scope {
+  const keys = new Set<string>();
+  for (const { footprint } of entries) for (const key of footprint) keys.add(key);
+  const isTouched = (group: readonly string[]): boolean => group.some((key) => keys.has(key));
+  const { specification } = program;
+  const bounds = specification.bounds.filter(({ sum }) => sum === undefined || isTouched(sum));
+  const properties = specification.properties.filter((property) => isTouched(property.keys));
+  const groups = [
+    ...bounds.flatMap(({ sum }) => (sum === undefined ? [] : [sum])),
+    ...properties.map((property) => property.keys),
+  ];
+  for (const key of groups.flat()) keys.add(key);
+  const narrowed = { ...specification, bounds, properties };
+  return { keys, groups, program: { ...program, specification: narrowed } };
+}

@@ -1,0 +1,69 @@
+import type pg from "pg";
+
+export type Statement = {
+  readonly text: string;
+  readonly values?: readonly Parameter[];
+  /** Prepares the statement under this name where the connection allows it. */
+  readonly name?: string;
+};
+
+type Parameter = string | readonly string[];
+
+/** Statements select only text. */
+export type Rows = readonly (readonly (string | null)[])[];
+
+/** Runs statements in order and returns the rows of each. Rejects with a `QueryFailure`. */
+export type Session = (...statements: readonly Statement[]) => Promise<readonly Rows[]>;
+
+/** An error from the server or the driver, as opposed to one of ours. */
+export class QueryFailure extends Error {
+  /** The SQLSTATE, if the server answered. */
+  readonly state: string | undefined;
+  /** The table whose constraint was violated. */
+  readonly table: string | undefined;
+  constructor(cause: unknown) {
+    const { message, code, severity, table } = cause as Partial<pg.DatabaseError>;
+    // A refused connection to several addresses has a code but no message.
+    super(message || code, { cause });
+    this.state = severity === undefined ? undefined : code;
+    this.table = table;
+  }
+}
+
+/**
+ * Wraps a client. A direct connection prepares statements and sends them without waiting for earlier replies.
+ * A pooler may switch backends, so it gets unnamed statements one at a time.
+ */
+export function sessionOn(client: pg.ClientBase, isDirect: boolean): Session {
+  const run = async ({ text, values = [], name }: Statement): Promise<Rows> => {
+    const prepared = isDirect && name !== undefined ? { name } : {};
+    try {
+      const result = await client.query({
+        text,
+        values: values.map(encoded),
+        rowMode: "array",
+        ...prepared,
+      });
+      // A text with several statements has a list of results, which nobody reads.
+      return result.rows ?? [];
+    } catch (error) {
+      throw new QueryFailure(error);
+    }
+  };
+  return async (...statements) => {
+    if (isDirect) return Promise.all(statements.map(run));
+    const results: Rows[] = [];
+    for (const statement of statements) results.push(await run(statement));
+    return results;
+  };
+}
+
+/**
+ * Encodes an array several times faster than the driver does. JSON escapes quotes and backslashes as an array
+ * literal does; a list with any other escape is left to the driver.
+ */
+function encoded(value: Parameter): Parameter {
+  if (typeof value === "string") return value;
+  const json = JSON.stringify(value);
+  return /\\[^"\\]/.test(json) ? value : `{${json.slice(1, -1)}}`;
+}

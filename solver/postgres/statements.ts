@@ -1,0 +1,91 @@
+import { quoted } from "./catalog.ts";
+import type { IdsTable } from "./ids-table.ts";
+import type { Statement } from "./session.ts";
+import type { Table } from "./table.ts";
+
+// All the SQL of a batch. Names are quoted identifiers, and keys, ids and amounts are parameters.
+
+/** Milliseconds that a client may hold its locks without sending a statement, plus one per operation. */
+export const idleMsMax = 60_000;
+
+/**
+ * Begins the transaction. Read committed lets a statement that waited for a lock see what its holder wrote. The
+ * settings are local because a pooler forgets session settings.
+ */
+export function begin(operations: number): Statement {
+  const timeout = `set local idle_in_transaction_session_timeout = ${idleMsMax + operations}`;
+  return { text: `begin isolation level read committed; ${timeout}` };
+}
+
+export const beginDryRun: Statement = { text: "begin isolation level repeatable read read only" };
+
+/** Selects the key and balance of each existing row. */
+export function readRows(table: Table, keys: readonly string[]): Statement {
+  const { key, balance } = columnsOf(table);
+  const text = `select a.${key}::text, a.${balance}::text from ${table.sql} as a where a.${key} = any($1::${table.key.cast}[])`;
+  return { name: "read", text, values: [keys] };
+}
+
+/** Also locks the rows, in key order. This lock mode does not block foreign keys that refer to them. */
+export function lockRows(table: Table, keys: readonly string[]): Statement {
+  const read = readRows(table, keys);
+  const text = `${read.text} order by a.${columnsOf(table).key} for no key update`;
+  return { ...read, name: "lock", text };
+}
+
+/**
+ * Selects the id, operation and input of each recorded id. It is not prepared, because a plan that was cached while
+ * the table was empty would scan it. The lateral join keeps the planner on the index.
+ */
+export function readIds({ sql }: IdsTable, ids: readonly string[]): Statement {
+  const text = `
+select r.* from unnest($1::text[]) as wanted (id),
+lateral (select id, operation, input from ${sql} where id = wanted.id limit 1) as r`;
+  return { text, values: [ids] };
+}
+
+/** Rows to create: parallel lists of keys and balances. */
+export type NewRows = { readonly keys: string[]; readonly balances: string[] };
+
+/** Inserts rows in key order, and selects how many now have the intended key and balance. */
+export function createRows(table: Table, { keys, balances }: NewRows): Statement {
+  const { key, balance, amounts } = columnsOf(table);
+  const text = `
+with wanted (key, balance) as (select * from unnest($1::${table.key.cast}[], $2::${amounts})),
+created as (
+  insert into ${table.sql} as a (${key}, ${balance}) select key, balance from wanted order by key
+  on conflict (${key}) do nothing returning a.${key} as key, a.${balance} as balance)
+select count(*)::text from created join wanted using (key, balance)`;
+  return { name: "create", text, values: [keys, balances] };
+}
+
+/** Changes to existing rows: parallel lists of keys, deltas and the balances that must result. */
+export type Changes = NewRows & { readonly deltas: string[] };
+
+/** The admitted operations, as parallel lists. */
+export type Applied = {
+  readonly ids: readonly string[];
+  readonly operations: readonly string[];
+  readonly inputs: readonly string[];
+};
+
+/** Records the ids and adds the deltas. Selects how many rows ended with the intended balance. */
+export function write(table: Table, ids: IdsTable, changes: Changes, applied: Applied): Statement {
+  const { key, balance, amounts } = columnsOf(table);
+  const text = `
+with recorded as (
+  insert into ${ids.sql} (id, operation, input) select * from unnest($1::text[], $2::text[], $3::text[])),
+changed as (
+  update ${table.sql} as a set ${balance} = a.${balance} + c.delta
+  from unnest($4::${table.key.cast}[], $5::${amounts}, $6::${amounts}) as c (key, delta, balance)
+  where a.${key} = c.key returning a.${balance} = c.balance as is_intended)
+select count(*)::text from changed where is_intended`;
+  const { keys, deltas, balances } = changes;
+  const values = [applied.ids, applied.operations, applied.inputs, keys, deltas, balances];
+  return { name: "write", text, values };
+}
+
+function columnsOf({ key, balance }: Table) {
+  const amounts = balance.type === "numeric" ? "numeric[]" : "bigint[]";
+  return { key: quoted(key.name), balance: quoted(balance.name), amounts };
+}

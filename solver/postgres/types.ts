@@ -1,0 +1,45 @@
+import type { Operation, Source } from "../index.ts";
+
+export type AdmitterOptions = {
+  /** A specification with its handlers and their imports, or one file of JSON rules (`*.json`). */
+  readonly sources: readonly Source[];
+  /** A connection URL, read as `psql` reads it. */
+  readonly database: string;
+  /** The table of balances: `name` or `schema.name`, spelled exactly as in the catalog. */
+  readonly table: string;
+  /** A column with a unique index. */
+  readonly keyColumn: string;
+  readonly balanceColumn: string;
+  /** The decimal places of a `numeric` balance column. With 2, an amount of 1250 is 12.50. */
+  readonly scale?: number | undefined;
+  /** The table of applied ids. Default: `yichus_applied_TABLE_COLUMN`, in the schema of `table`. */
+  readonly idsTable?: string | undefined;
+  /** The most operations in one transaction. Default: 1,000. */
+  readonly batchMax?: number | undefined;
+  /** The most operations that may await a verdict. Default: 10,000. */
+  readonly queueMax?: number | undefined;
+  /** The most operations that are searched together for a property. Default: 8. */
+  readonly searchBound?: number | undefined;
+  /** Whether lints are errors (the default) or warnings. */
+  readonly lints?: "error" | "warn" | undefined;
+  /** Receives announcements, such as the creation of the ids table. Default: print to standard error. */
+  readonly onNotice?: ((message: string) => void) | undefined;
+};
+
+export type Verdict = {
+  readonly id: string;
+  /**
+   * `admitted` and `already applied` both mean that the operation is committed, exactly once. After any other
+   * verdict this submission has changed nothing.
+   */
+  readonly verdict: "admitted" | "already applied" | "deferred" | "refused" | "inconclusive";
+  /** Why the operation was not applied, in sentences. */
+  readonly reasons: readonly string[];
+};
+
+export type Admitter = {
+  /** Queues an operation. Resolves after its batch has committed, or rejects with an `AdmissionError`. */
+  readonly submit: (operation: Operation) => Promise<Verdict>;
+  /** Stops accepting operations, settles the queued ones and disconnects. */
+  readonly close: () => Promise<void>;
+};
