@@ -93,7 +93,7 @@ async function run(target: Target, batch: readonly Waiting[]): Promise<Ran> {
     const entries = batch.map(({ entry }) => entry);
     return answersTo(batch, await commitBatch(target, entries));
   } catch (thrown) {
-    const error = asAdmissionError(thrown, target.model.texts, "operation");
+    const error = asAdmissionError(thrown, target.model, "operation");
     const isIsolable = error instanceof AdmissionError && error.code === "operation";
     if (!isIsolable || batch.length === 1) {
       return { answers: batch.map((waiting) => () => waiting.reject(error)), retried: [] };

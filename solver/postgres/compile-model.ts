@@ -21,6 +21,6 @@ export function compileModel(
   try {
     return modelOf(withOwn(compilation, sources), isDeclared);
   } catch (error) {
-    throw asAdmissionError(error, compilation.texts, "setup");
+    throw asAdmissionError(error, compilation, "setup");
   }
 }

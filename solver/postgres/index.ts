@@ -53,7 +53,7 @@ export async function openAdmitter(options: AdmitterOptions): Promise<Admitter> 
         try {
           enqueue({ entry: readOperation(model, operation), resolve, reject });
         } catch (error) {
-          reject(asAdmissionError(error, model.texts, "operation"));
+          reject(asAdmissionError(error, model, "operation"));
         }
       }),
     close,

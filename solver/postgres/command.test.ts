@@ -1,0 +1,265 @@
+import { decodeAdmission } from "@receipts/formats/solver/admission.ts";
+import { describe, expect, test } from "vitest";
+import { findPgbouncer, startPooler } from "../../scripts/servers/pgbouncer.ts";
+import { verifyCertificate } from "../index.ts";
+import { filesOf } from "../init/templates.ts";
+import { accounts, databaseAt, rules, testServer, transfer } from "./database.testing.ts";
+
+const { server, admin, database } = await testServer();
+
+const csv = (...rows: readonly string[]) => ({
+  "batch.csv": ["id,source,target,amount", ...rows, ""].join("\n"),
+});
+const batch = csv("rent,ann,bo,150", "gift,ann,cy,80");
+const opening = { ann: "200", bo: "60", cy: "40" };
+const paid = { ann: "50", bo: "210", cy: "40" };
+const withNewKeys = { "rules.json": rules({ newKeys: 0 }).text };
+const program = filesOf("transfer").get("transfer.bosatsu") ?? "";
+
+function written({ files }: { files: readonly { name: string; text: string }[] }, name: string) {
+  return files.find((file) => file.name === name)?.text ?? "";
+}
+
+describe("yichus admit --database", () => {
+  test("commits the admitted operations, announces its table, and writes a verifiable result", async () => {
+    const db = await database();
+    const versionOfCy = "select xmin::text from accounts where account = 'cy'";
+    const before = await db.sql(versionOfCy);
+    const run = await db.admit(batch, { result: "result.json", explain: true });
+    expect(run).toMatchObject({
+      exitCode: 0,
+      stderr: `Created the table "${db.role}"."yichus_applied_accounts_balance" to record applied ids.\n`,
+    });
+    expect(run.stdout).toContain("gift is deferred by no overdraft");
+    expect(run.stdout).toContain(`Committed 1 operation to "${db.role}"."accounts".`);
+    expect(await db.balances()).toEqual(paid);
+    expect(await db.sql("select distinct note from accounts")).toEqual([["kept"]]);
+    expect(await db.sql(versionOfCy)).toEqual(before);
+    const result = written(run, "result.json");
+    expect(decodeAdmission(result).database).toEqual({ committed: true, alreadyApplied: [] });
+    expect(await verifyCertificate(result)).toMatchObject({ ok: true });
+  });
+
+  test("skips applied ids on a retry, also when the batch is now JSON", async () => {
+    const db = await database();
+    await db.admit(csv("rent,ann,bo,50"));
+    const json = { "b.json": JSON.stringify([transfer("rent", "ann", "bo", "50")]) };
+    const again = await db.admit(json, { batch: "b.json" });
+    expect(again).toMatchObject({ exitCode: 0, stderr: "" });
+    expect(again.stdout).toContain("Already applied: rent\nNothing was written.");
+    const compact = await db.admit(json, { batch: "b.json", format: "json", compact: true });
+    expect(JSON.parse(compact.stdout).database.alreadyApplied).toEqual(["rent"]);
+    expect(await db.balances()).toEqual({ ann: "150", bo: "110", cy: "40" });
+  });
+
+  test("refuses the whole batch if an applied id has other contents", async () => {
+    const db = await database();
+    await db.admit(batch);
+    expect(await db.admit(csv("tea,bo,cy,1", "rent,ann,bo,5"))).toMatchObject({
+      exitCode: 2,
+      stdout: "",
+      stderr: expect.stringContaining('The id "rent" was already applied with other contents'),
+    });
+    expect(await db.balances()).toEqual(paid);
+  });
+
+  test("writes no row, table or queue with --dry-run, and does not wait for locks", async () => {
+    const db = await database();
+    await (await db.connect()).query("begin; select from accounts for update");
+    const run = await db.admit(batch, { "dry-run": true, carry: "queue.json" });
+    expect(run).toMatchObject({ exitCode: 0, stderr: "", files: [] });
+    expect(run.stdout).toMatch(/1 admitted, 1 deferred.*Dry run: nothing was written/s);
+    expect(await db.balances()).toEqual(opening);
+    expect(await db.sql("select to_regclass('yichus_applied_accounts_balance')")).toEqual([[null]]);
+  });
+
+  test("decides on the balance that a concurrent writer commits, and keeps its deposit", async () => {
+    const db = await database();
+    const other = await db.connect();
+    await other.query("begin; update accounts set balance = balance + 1000");
+    const running = db.admit(batch);
+    await expect.poll(db.isBlocked).toBe(true);
+    await other.query("commit");
+    await running;
+    expect(await db.balances()).toEqual({ ann: "970", bo: "1210", cy: "1120" });
+  });
+
+  test("carries deferred operations through a retry, a lost queue update and a deposit", async () => {
+    const db = await database();
+    const carry = { carry: "queue.json" };
+    await db.admit(batch, carry);
+    const afterCrash = written(await db.admit(batch, carry), "queue.json");
+    const retried = await db.admit({ ...batch, "queue.json": afterCrash }, carry);
+    const queue = written(retried, "queue.json");
+    expect(JSON.parse(queue).operations).toMatchObject([{ id: "gift", age: 2 }]);
+    const clash = await db.admit({ ...csv("gift,ann,cy,1"), "queue.json": queue }, carry);
+    expect(clash.stderr).toContain('the id "gift" belongs to another operation in queue.json');
+    await db.sql("update accounts set balance = balance + 30 where account = 'ann'");
+    for (const _ of ["applied", "already applied"]) {
+      const run = await db.admit({ ...csv(), "queue.json": queue }, carry);
+      expect(JSON.parse(written(run, "queue.json")).operations).toEqual([]);
+      expect(await db.balances()).toEqual({ ann: "0", bo: "210", cy: "120" });
+    }
+  });
+
+  test("writes nothing if the handlers drift from the specification", async () => {
+    const db = await database();
+    const drifting = program.replace("with_change(target, amount)", "with_change(target, 1)");
+    const run = await db.admit({ ...batch, "spec.bosatsu": drifting });
+    expect(run).toMatchObject({ exitCode: 1, stdout: expect.stringContaining("Model drift") });
+    expect(await db.balances()).toEqual(opening);
+    expect(await db.sql("table yichus_applied_accounts_balance")).toEqual([]);
+  });
+
+  test("replays a handler on a row that it reads outside its footprint", async () => {
+    const db = await database();
+    const guard = 'if is_positive(amount).and(now.get_key("frozen") matches None) else';
+    const spec = { "spec.bosatsu": program.replace("if is_positive(amount) else", guard) };
+    expect((await db.admit({ ...csv("a,ann,bo,150"), ...spec })).exitCode).toBe(0);
+    await db.sql("insert into accounts values ('frozen', 1)");
+    expect((await db.admit({ ...csv("b,ann,bo,1"), ...spec })).stdout).toContain("Model drift");
+    expect(await db.balances()).toEqual({ ...paid, frozen: "1" });
+  });
+
+  test("quotes names, and keeps keys and ids byte for byte", async () => {
+    const db = await database(`create table "a"".b; --" ("K y" text primary key, "select" int)`);
+    const keys = ["cy ", "cy", "Cy", 'q"\\', "NULL", "{a,b}", "line\nbreak", "é", "e\u0301", "😀"];
+    const flags = { table: 'a".b; --', "key-column": "K y", "balance-column": "select" };
+    const deposit = { operations: { deposit: { adds: ["to"] } }, newKeys: 0 };
+    // Separate batches, because a control character changes how the whole array is encoded.
+    for (const part of [keys.slice(0, 6), keys, keys]) {
+      const operations = part.map((to) => ({ id: to, operation: "deposit", input: { to } }));
+      const files = { "rules.json": rules(deposit).text, "batch.csv": JSON.stringify(operations) };
+      expect((await db.admit(files, flags)).exitCode).toBe(0);
+    }
+    const rows = await db.sql(`table "a"".b; --"`);
+    expect(rows.toSorted()).toEqual(keys.map((key) => [key, 1]).toSorted());
+  });
+
+  test("adds decimal amounts to a numeric column exactly", async () => {
+    const db = await database(`create domain cash as numeric(30, 2);
+      create table accounts (account text primary key, balance cash);
+      insert into accounts values ('ann', 90071992547409931.10), ('bo', 0.05)`);
+    const run = await db.admit(
+      { ...csv("a,ann,new,12.50", "b,bo,ann,0.05", "c,bo,ann,0.01"), ...withNewKeys },
+      { scale: "2" },
+    );
+    expect(run.stdout).toContain("no overdraft on bo, 0.01 short");
+    expect(await db.balances()).toEqual({ ann: "90071992547409918.65", bo: "0.00", new: "12.50" });
+  });
+
+  test("warns about a limit on a key that has no row", async () => {
+    const db = await database();
+    const limits = { cap: { atMost: 5, key: "dee" } };
+    const run = await db.admit({ ...batch, "rules.json": rules({ limits }).text });
+    expect(run.stderr).toContain('has no key "dee", which the limit "cap" names.');
+  });
+
+  const pgbouncer = findPgbouncer();
+  test.skipIf(pgbouncer === undefined)("commits concurrent batches behind PgBouncer", async () => {
+    const pooler = await startPooler(pgbouncer ?? "", server, { connections: 2 });
+    try {
+      await admin.query("create role shop login; create schema authorization shop");
+      const db = databaseAt(server.url("shop"));
+      await db.sql(accounts);
+      const runs = await Promise.all(
+        ["a", "b", "c", "a"].map((id) =>
+          db.admit({ ...csv(`${id},ann,dee,10`), ...withNewKeys }, { database: pooler.url("shop") }),
+        ),
+      );
+      expect(runs.map(({ exitCode }) => exitCode)).toEqual([0, 0, 0, 0]);
+      expect(runs.filter(({ stderr }) => stderr.includes("Created the table"))).toHaveLength(1);
+      expect(await db.balances()).toEqual({ ...opening, ann: "170", dee: "30" });
+    } finally {
+      await pooler.stop();
+    }
+  });
+});
+
+const uuid = "a0eebc99-9c0b-4ef8-bb6d-6bb9bd380a11";
+
+test.for([
+  ["char(4)", "ann", "bo", ["ann ", "annie"]],
+  ["varchar(4)", "ann", "bo", ["annie", "a\0", " "]],
+  ["smallint", "7", "-8", ["007", "+7", "7.0", " 7", "32768", "x"]],
+  ["uuid", uuid, uuid.replace("a0", "b0"), [uuid.toUpperCase(), uuid.replaceAll("-", ""), "x"]],
+] as const)(
+  "a %s key column matches and creates only keys that it stores unchanged",
+  async ([type, key, created, others]) => {
+    const db = await database(`create table accounts (account ${type} primary key, balance int);
+      insert into accounts values ('${key}', 10)`);
+    const { submit } = await db.open({ sources: [rules({ newKeys: 10 })] });
+    const verdicts = await Promise.all(
+      [key, ...others].map((source, at) => submit(transfer(`t${at}`, source, created, 10))),
+    );
+    expect(verdicts.map(({ verdict }) => verdict)).toEqual([
+      "admitted",
+      ...others.map(() => "inconclusive"),
+    ]);
+    expect(await db.balances()).toEqual({ [key]: "0", [created]: "20" });
+  },
+);
+
+test("a case-insensitive key column gives a row only its stored spelling", async () => {
+  await admin.query("create extension citext");
+  const db = await database(accounts.replace("text primary", "citext primary"));
+  const run = await db.admit(csv("a,ann,bo,150", "b,Ann,bo,150"), { explain: true });
+  expect(run.stdout).toContain("b is inconclusive: there is no key Ann; the state has ann.");
+  expect(await db.balances()).toEqual(paid);
+  expect((await db.admit({ ...batch, ...withNewKeys })).stderr).toContain("cannot create rows");
+});
+
+type Case = {
+  readonly sql?: string;
+  readonly flags?: Record<string, string>;
+  readonly files?: Record<string, string>;
+};
+
+const asNumeric = "alter table accounts alter balance type numeric";
+const trigger = (body: string) => `
+  create function f() returns trigger language plpgsql as $$ begin ${body}; end $$;
+  create trigger f before update on accounts for each row execute function f()`;
+const edited = (from: string, to: string) => ({ "spec.bosatsu": program.replace(from, to) });
+
+// biome-ignore format: one case per line
+const failures: readonly (readonly [problem: string, Case, message: string])[] = [
+  ["a missing table", { flags: { table: "Accounts" } }, 'The table "Accounts" does not exist'],
+  ["a missing column", { flags: { "key-column": "id" } }, 'has no column "id", only "account"'],
+  ["a view", { sql: "create view v as table accounts", flags: { table: "v" } }, "is not a table"],
+  ["a key without a unique index", { flags: { "key-column": "note" } }, "may contain duplicates"],
+  ["a partial unique index", { sql: "create unique index on accounts (note) where balance > 99", flags: { "key-column": "note" } }, "may contain duplicates"],
+  ["a duplicate in a child table", { sql: "create table child () inherits (accounts); insert into child values ('bo', 1)" }, 'several rows with the key "bo"'],
+  ["a floating-point balance", { sql: "alter table accounts alter balance type real" }, "has the type real"],
+  ["decimal places without --scale", { sql: `${asNumeric}(9, 2)` }, "declare them with --scale 2"],
+  ["a scale that the column would round", { flags: { scale: "2" } }, "would round a scale of 2"],
+  ["a balance with a fraction", { sql: `${asNumeric}; update accounts set balance = 200.5` }, "is 200.5, which has more than 0 decimal places"],
+  ["a NaN balance", { sql: `${asNumeric}; update accounts set balance = 'NaN'` }, "is NaN; set it"],
+  ["a NULL balance", { sql: "alter table accounts alter balance drop not null; update accounts set balance = null" }, "is NULL; set it"],
+  ["an overflow", { sql: "update accounts set balance = 9223372036854775807" }, "bigint out of range"],
+  ["a missing UPDATE privilege", { sql: "revoke update on accounts from current_user" }, 'grant update ("balance") on'],
+  ["a missing CREATE privilege", { flags: { "ids-table": "pg_catalog.ids" } }, "the owner can run: create table"],
+  ["an unrelated ids table", { flags: { "ids-table": "accounts" } }, "is not a table of applied ids"],
+  ["a trigger that skips updates", { sql: trigger("return null") }, "skipped or altered an update"],
+  ["a trigger that alters balances", { sql: trigger("new.balance = 1; return new") }, "skipped or altered an update"],
+  ["a batch without ids", { files: { "batch.csv": "source,target,amount\nann,bo,1\n" } }, "row 2: the operation has no id"],
+  ["an id with NUL", { files: csv("a\0,ann,bo,1") }, "cannot be stored"],
+  ["a limit on a misspelled key", { files: { "rules.json": rules({ limits: { cap: { atMost: 99, key: "Bo" } } }).text } }, 'did you mean "bo"?'],
+  ["a sum over a missing key", { files: { "rules.json": rules({ limits: { all: { atMost: 99, sumOf: ["dee"] } } }).text } }, "insert its row"],
+  ["a handler that lists all balances", { files: edited("if is_positive(amount) else", "if is_positive(amount).and(now.items() matches [_, *_]) else") }, "A handler lists all balances"],
+  ["a view that transforms balances", { files: edited("balance -> balance)", "balance -> balance.mul(2))") }, "The view does not show the stored balance"],
+  ["--state", { flags: { state: "batch.csv" } }, "leave out --state"],
+  ["a database that is not a URL", { flags: { database: "password=secret" } }, "The database must be a URL such as"],
+  ["a server that is not running", { flags: { database: `postgres:///x?host=${server.folder}/none` } }, "The database cannot be used: connect ENOENT"],
+];
+
+test.for(failures)(
+  "yichus admit --database exits with 2 and writes nothing for %s",
+  async ([, { sql = "", flags, files }, message]) => {
+    const db = await database(`${accounts}; ${sql}`);
+    const before = await db.balances();
+    const run = await db.admit({ ...batch, ...files }, { ...flags, result: "result.json" });
+    expect(run).toMatchObject({ exitCode: 2, stdout: "", files: [] });
+    expect(run.stderr).toContain(message);
+    expect(await db.balances()).toEqual(before);
+  },
+);

@@ -1,0 +1,82 @@
+import { runOverFiles } from "@receipts/command-line/run-over-files.ts";
+import pg from "pg";
+import { afterAll, onTestFinished } from "vitest";
+import { installations, startServer } from "../../scripts/servers/postgres.ts";
+import { yichusInShell } from "../shell-commands.ts";
+import { type AdmitterOptions, openAdmitter } from "./index.ts";
+
+/** Returns JSON rules for transfers without overdrafts, with `more` merged in. */
+export function rules(more: object = {}): { readonly path: string; readonly text: string } {
+  const operations = { transfer: { takes: ["source"], adds: ["target"], amount: "amount" } };
+  const limits = { "no overdraft": { atLeast: 0 } };
+  return { path: "rules.json", text: JSON.stringify({ operations, limits, ...more }) };
+}
+
+export function transfer(id: string, source: string, target: string, amount: number | string) {
+  return { id, operation: "transfer", input: { source, target, amount } };
+}
+
+export const accounts = `
+create table accounts (account text primary key, balance bigint not null, note text default 'kept');
+insert into accounts values ('ann', 200), ('bo', 60), ('cy', 40)`;
+
+/** Starts a server for a test file. Each call of `database` makes a schema and a role that owns it. */
+export async function testServer() {
+  const [installation] = await installations();
+  if (installation === undefined) throw new Error("These tests need PostgreSQL.");
+  const server = await startServer(installation, { settings: { deadlock_timeout: "50ms" } });
+  const admin = new pg.Client(server.url());
+  await admin.connect();
+  afterAll(() => admin.end().then(server.stop));
+  let count = 0;
+  const database = async (setup = accounts) => {
+    count += 1;
+    const role = `shop${count}`;
+    await admin.query(`create role ${role} login; create schema authorization ${role}`);
+    const made = databaseAt(server.url(role));
+    await made.sql(setup);
+    return { ...made, role };
+  };
+  return { server, installation, admin, database };
+}
+
+/** Returns the ways in which a test uses a database. Connections close when the test ends. */
+export function databaseAt(url: string) {
+  const connect = async (): Promise<pg.Client> => {
+    const client = new pg.Client(url);
+    await client.connect();
+    onTestFinished(() => client.end());
+    return client;
+  };
+  const client = connect();
+  const sql = async (text: string): Promise<readonly unknown[][]> =>
+    (await (await client).query({ text, rowMode: "array" })).rows;
+  const place = { database: url, table: "accounts", keyColumn: "account", balanceColumn: "balance" };
+  return {
+    url,
+    sql,
+    connect,
+    balances: async () =>
+      Object.fromEntries(await sql("select account::text, balance::text from accounts")),
+    /** Resolves once a session waits for a lock. */
+    isBlocked: async () => (await sql("select from pg_locks where not granted")).length > 0,
+    open: async (options: Partial<AdmitterOptions> = {}) => {
+      const usual = { ...place, sources: [rules()], onNotice: () => undefined };
+      const admitter = await openAdmitter({ ...usual, ...options });
+      onTestFinished(admitter.close);
+      return admitter;
+    },
+    /** Runs `yichus admit` on `batch.csv` and `rules.json`. `flags` replace the usual ones. */
+    admit: (files: Readonly<Record<string, string>>, flags: Record<string, string | true> = {}) => {
+      const usual = { database: url, table: "accounts", batch: "batch.csv" };
+      const all = { ...usual, "key-column": "account", "balance-column": "balance", ...flags };
+      const words = Object.entries<string | true>(all).flatMap(([name, value]) =>
+        value === true ? [`--${name}`] : [`--${name}`, value],
+      );
+      const spec = "spec.bosatsu" in files ? "spec.bosatsu" : "rules.json";
+      const named = Object.entries({ "rules.json": rules().text, ...files });
+      const given = named.map(([name, text]) => ({ name, text }));
+      return runOverFiles(yichusInShell, { args: ["admit", spec, ...words], files: given }, {});
+    },
+  };
+}

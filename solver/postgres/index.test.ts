@@ -1,0 +1,183 @@
+import { describe, expect, test } from "vitest";
+import { filesOf } from "../init/templates.ts";
+import { accounts, rules, testServer, transfer } from "./database.testing.ts";
+import { AdmissionError, type Operation, type Verdict } from "./index.ts";
+
+const { admin, database } = await testServer();
+
+/** Returns each verdict, or the code of the error. */
+function outcomes(submitted: readonly Promise<Verdict>[]): Promise<readonly string[]> {
+  const codeOf = (error: unknown) => (error instanceof AdmissionError ? error.code : String(error));
+  return Promise.all(submitted.map((each) => each.then(({ verdict }) => verdict, codeOf)));
+}
+
+/** Selects the ids that each transaction applied. */
+const transactions = `select string_agg(id, ' ' order by id) from yichus_applied_accounts_balance
+  group by xmin::text::bigint order by xmin::text::bigint`;
+
+describe("submit", () => {
+  test("resolves after the commit, and batches the operations that arrive meanwhile", async () => {
+    const db = await database();
+    const { submit } = await db.open();
+    const other = await db.connect();
+    await other.query("begin; select from accounts for update");
+    const first = submit(transfer("a", "ann", "bo", 1));
+    await expect.poll(db.isBlocked).toBe(true);
+    const later = ["b", "c"].map((id) => submit(transfer(id, "ann", "bo", 1)));
+    expect(await Promise.race([first, "pending"])).toBe("pending");
+    await other.query("commit");
+    expect(await first).toEqual({ id: "a", verdict: "admitted", reasons: [] });
+    await Promise.all(later);
+    expect(await db.sql(transactions)).toEqual([["a"], ["b c"]]);
+  });
+
+  test("retries a deferred operation only while a write could let it fit", async () => {
+    const db = await database();
+    const { submit } = await db.open();
+    const order: string[] = [];
+    const [hopeless, ...chain] = await Promise.all(
+      [
+        transfer("hopeless", "bo", "cy", 999),
+        transfer("a", "ann", "bo", 200),
+        transfer("b", "bo", "cy", 260),
+        transfer("c", "cy", "ann", 300),
+      ].map((operation) => submit(operation).finally(() => order.push(operation.id))),
+    );
+    expect(chain.map(({ verdict }) => verdict)).toEqual(["admitted", "admitted", "admitted"]);
+    expect(await db.sql(transactions)).toEqual([["a"], ["b"], ["c"]]);
+    expect(order).toEqual(["hopeless", "a", "b", "c"]);
+    expect(hopeless?.verdict).toBe("deferred");
+    expect(hopeless?.reasons[0]).toContain("it takes 999, but the headroom is 60");
+  });
+
+  test("applies an id once when it is submitted several times at once", async () => {
+    const db = await database();
+    const { submit } = await db.open();
+    const submitted = [5, 5, 6].map((amount) => submit(transfer("a", "ann", "bo", amount)));
+    expect(await outcomes(submitted)).toEqual(["admitted", "already applied", "refused"]);
+    expect(await db.balances()).toMatchObject({ ann: "195" });
+  });
+
+  test("fails only the operation that is malformed or that the table rejects", async () => {
+    const db = await database(`${accounts}; alter table accounts add check (balance <> 39)`);
+    const { submit } = await db.open();
+    const operations = [
+      transfer("a", "ann", "bo", 1),
+      transfer("check", "cy", "bo", 1),
+      transfer("fraction", "ann", "bo", 1.5),
+      transfer("rounded", "ann", "bo", 2 ** 53),
+      transfer("", "ann", "bo", 1),
+      { id: "handler", operation: "steal", input: {} },
+      undefined as unknown as Operation,
+      transfer("negative", "ann", "bo", -1),
+      transfer("b", "ann", "bo", 1),
+    ];
+    expect(await outcomes(operations.map(submit))).toEqual([
+      "admitted",
+      ...Array(6).fill("operation"),
+      "refused",
+      "admitted",
+    ]);
+    expect(await db.balances()).toEqual({ ann: "198", bo: "62", cy: "40" });
+  });
+
+  test("rejects beyond queueMax and after close, and close commits what is queued", async () => {
+    const db = await database();
+    const { submit, close } = await db.open({ queueMax: 3, batchMax: 2 });
+    const pay = (id: string) => submit(transfer(id, "ann", "bo", 1));
+    const submitted = ["a", "b", "c", "d"].map(pay);
+    const closed = close();
+    const all = outcomes([...submitted, pay("e")]);
+    await closed;
+    expect(await db.sql(transactions)).toEqual([["a b"], ["c"]]);
+    expect(await all).toEqual(["admitted", "admitted", "admitted", "queue full", "closed"]);
+    const connected = `select from pg_stat_activity where application_name = 'yichus' and usename = user`;
+    await expect.poll(() => db.sql(connected)).toEqual([]);
+  });
+
+  test("takes decimal amounts with a scale, and explains in them", async () => {
+    const db = await database(accounts.replace("bigint", "numeric(9, 2)"));
+    const { submit } = await db.open({ scale: 2 });
+    await Promise.all([0.1, "12.50", 3].map((it) => submit(transfer(`${it}`, "cy", "bo", it))));
+    expect(await db.balances()).toMatchObject({ cy: "24.40" });
+    expect((await submit(transfer("x", "cy", "bo", 25))).reasons[0]).toContain("0.60 short");
+    await expect(submit(transfer("y", "cy", "bo", "0.001"))).rejects.toThrow("/input/amount");
+  });
+
+  test("keeps a batch within the search bound of a property", async () => {
+    const db = await database();
+    const property = 'KeyProperty("even", ["cy"], _ -> True)';
+    const text = (filesOf("transfer").get("transfer.bosatsu") ?? "")
+      .replace("Spec, Operation", "Spec, KeyProperty, Operation")
+      .replace("  bounds: [", `  properties: [${property}],\n  bounds: [`);
+    const { submit } = await db.open({ sources: [{ path: "a.bosatsu", text }], searchBound: 2 });
+    await Promise.all(["a", "b", "c"].map((id) => submit(transfer(id, "ann", "cy", 1))));
+    expect(await db.sql(transactions)).toEqual([["a b"], ["c"]]);
+  });
+
+  test.for([
+    ["a deadlock", "raise deadlock_detected"],
+    ["a serialization failure", "raise serialization_failure"],
+    ["a terminated connection", "perform pg_terminate_backend(pg_backend_pid()), pg_sleep(60)"],
+  ])("applies an operation once after %s at COMMIT", async ([, fault]) => {
+    const db = await database(`${accounts}; create sequence calls;
+      create function fail() returns trigger language plpgsql as $$
+        begin if nextval('calls') = 1 then ${fault}; end if; return null; end $$;
+      create constraint trigger fail after update on accounts initially deferred
+        for each row execute function fail()`);
+    const { submit } = await db.open();
+    expect(await submit(transfer("a", "ann", "bo", 5))).toMatchObject({ verdict: "admitted" });
+    expect(await db.balances()).toEqual({ ann: "195", bo: "65", cy: "40" });
+    expect(await db.sql("select last_value::int from calls")).toEqual([[3]]);
+  });
+
+  test("reports an unknown outcome if it cannot reconnect after COMMIT, and recovers later", async () => {
+    const db = await database(`${accounts};
+      create function wait() returns trigger language plpgsql as $$
+        begin perform pg_advisory_xact_lock(1); return null; end $$;
+      create constraint trigger wait after update on accounts initially deferred
+        for each row execute function wait(); select pg_advisory_lock(1)`);
+    const { submit } = await db.open();
+    const lost = outcomes([submit(transfer("a", "ann", "bo", 5))]);
+    await expect.poll(db.isBlocked).toBe(true);
+    await admin.query(`alter role ${db.role} nologin`);
+    await admin.query("select pg_terminate_backend(pid) from pg_locks where not granted");
+    expect(await lost).toEqual(["unknown outcome"]);
+    await admin.query(`alter role ${db.role} login`);
+    await db.sql("select pg_advisory_unlock(1)");
+    expect(await submit(transfer("a", "ann", "bo", 5))).toMatchObject({ verdict: "admitted" });
+  });
+
+  test("locks every key of a sum that it changes, and no other sum", async () => {
+    const db = await database(`${accounts}; insert into accounts values ('dee', 0)`);
+    const limits = { reserve: { atLeast: 50, sumOf: ["bo", "cy"] } };
+    const { submit } = await db.open({ sources: [rules({ limits })] });
+    const other = await db.connect();
+    await other.query("begin; update accounts set balance = 0 where account = 'cy'");
+    expect(await submit(transfer("a", "ann", "dee", 1))).toMatchObject({ verdict: "admitted" });
+    const submitted = submit(transfer("b", "bo", "ann", 20));
+    await expect.poll(db.isBlocked).toBe(true);
+    await other.query("commit");
+    expect(await submitted).toMatchObject({ verdict: "deferred" });
+  });
+
+  test("counts a row of a sum that another writer inserts while it decides", async () => {
+    const db = await database();
+    const limits = { cap: { atMost: 100, sumOf: ["cy", "dee"] } };
+    const { submit } = await db.open({ sources: [rules({ limits, newKeys: 0 })] });
+    const other = await db.connect();
+    await other.query("begin; insert into accounts values ('dee', 60)");
+    const submitted = submit(transfer("a", "ann", "cy", 1));
+    await expect.poll(db.isBlocked).toBe(true);
+    await other.query("commit");
+    expect(await submitted).toMatchObject({ verdict: "deferred" });
+  });
+});
+
+test("openAdmitter rejects invalid options and sources with a setup error", async () => {
+  const db = await database();
+  const sources = [{ path: "rules.json", text: "{}" }];
+  for (const options of [{ batchMax: 0 }, { sources }, { sources: [] }, { table: "" }]) {
+    await expect(db.open(options)).rejects.toMatchObject({ code: "setup" });
+  }
+});

@@ -1,0 +1,83 @@
+import type pg from "pg";
+import { expect, test } from "vitest";
+import { programsOf } from "../declared/program-of.ts";
+import { expectNoRace } from "../race/library/expect-no-race.ts";
+import { commitBatch, type Target } from "./commit-batch.ts";
+import { compileModel } from "./compile-model.ts";
+import { accounts, rules, transfer } from "./database.testing.ts";
+import { openIdsTable } from "./ids-table.ts";
+import type { Operation } from "./index.ts";
+import { operationReader } from "./read-operation.ts";
+import { type Session, sessionOn } from "./session.ts";
+import { inspectTable } from "./table.ts";
+
+type Batches = Readonly<Record<string, readonly Operation[]>>;
+
+/** Races the batches through `commitBatch`. Every interleaving must end as some serial order does. */
+async function race(batches: Batches, more: object = {}, edit = (sql: string): string => sql) {
+  const declared = await programsOf([rules(more)]);
+  if (typeof declared === "string") throw new Error(declared);
+  const model = compileModel(declared, "error", () => undefined);
+  const read = operationReader(model, {});
+  let tables: Pick<Target, "table" | "ids"> | undefined;
+  const schema = (pool: pg.Pool) =>
+    withSession(pool, async (session) => {
+      await session({ text: accounts });
+      const names = { table: "accounts", keyColumn: "account", balanceColumn: "balance" };
+      const table = await inspectTable(session, names, "create");
+      const ids = await openIdsTable(session, table, { isDryRun: false, onNotice: () => undefined });
+      // The time would make every run end differently.
+      await session({ text: `alter table ${ids?.sql} drop applied_at` });
+      tables = { table, ids };
+    });
+  const call = (batch: readonly Operation[]) => (pool: pg.Pool) =>
+    withSession(pool, async (session) => {
+      if (tables === undefined) throw new Error("the schema has not run");
+      const edited: Session = (...statements) =>
+        session(...statements.map((each) => ({ ...each, text: edit(each.text) })));
+      const connection = { session: async () => edited, drop: async () => undefined };
+      const settings = { searchBound: 8, mode: "greedy", replay: "all" } as const;
+      const target = { ...tables, ...settings, connection, model };
+      const { known, judged } = await commitBatch(
+        { ...target, isDryRun: false, failsOnReuse: false },
+        batch.map(read),
+      );
+      return { known: known.size, admitted: judged.decision.admitted };
+    });
+  const calls = Object.entries(batches).map(([name, batch]) => [name, call(batch)]);
+  return expectNoRace({ schema, calls: Object.fromEntries(calls) });
+}
+
+async function withSession<Result>(pool: pg.Pool, work: (session: Session) => Promise<Result>) {
+  const client = await pool.connect();
+  try {
+    return await work(sessionOn(client, false));
+  } finally {
+    client.release();
+  }
+}
+
+const contending = {
+  ana: [transfer("a", "ann", "bo", 150), transfer("both", "bo", "cy", 10)],
+  ben: [transfer("both", "bo", "cy", 10), transfer("b", "ann", "cy", 150)],
+};
+
+test("two batches that contend for a balance and an id have no race", async () => {
+  expect(Number((await race(contending)).orders)).toBeGreaterThan(2);
+});
+
+test("two batches that bound a sum over different keys race once the row locks are removed", async () => {
+  const limits = { reserve: { atLeast: 200, sumOf: ["ann", "bo"] } };
+  const operations = { spend: { takes: ["source"], amount: "amount" } };
+  const spend = (source: string) => [{ id: source, operation: "spend", input: { source, amount: 60 } }];
+  const batches = { ana: spend("ann"), ben: spend("bo") };
+  await race(batches, { limits, operations });
+  const unlocked = race(batches, { limits, operations }, (sql) => sql.replace(" for no key update", ""));
+  await expect(unlocked).rejects.toThrow(/interleavings of ana and ben fail/);
+});
+
+test("two batches that create keys of one sum have no race", async () => {
+  const limits = { cap: { atMost: 50, sumOf: ["dee", "eve"] } };
+  const batches = { ana: [transfer("a", "ann", "dee", 40)], ben: [transfer("b", "bo", "eve", 40)] };
+  expect(Number((await race(batches, { limits, newKeys: 0 })).orders)).toBeGreaterThan(2);
+});
