@@ -91,7 +91,7 @@ type Ran = { readonly answers: readonly (() => void)[]; readonly retried: readon
 async function run(target: Target, batch: readonly Waiting[]): Promise<Ran> {
   try {
     const entries = batch.map(({ entry }) => entry);
-    return answersTo(batch, await commitBatch(target, entries));
+    return answersTo(batch, await commitBatch(target, entries), target.table.scale);
   } catch (thrown) {
     const error = asAdmissionError(thrown, target.model, "operation");
     const isIsolable = error instanceof AdmissionError && error.code === "operation";
@@ -107,9 +107,9 @@ async function run(target: Target, batch: readonly Waiting[]): Promise<Ran> {
   }
 }
 
-function answersTo(batch: readonly Waiting[], outcome: Outcome): Ran {
+function answersTo(batch: readonly Waiting[], outcome: Outcome, scale: number): Ran {
   const { known, reused, judged, isCommitted } = outcome;
-  const verdictAt = verdictsOf(judged);
+  const verdictAt = verdictsOf(judged, scale);
   // Without a write, the next batch would see the same balances.
   const again = isCommitted ? worthRetrying(judged) : new Set<number>();
   const answers: (() => void)[] = [];

@@ -4,7 +4,7 @@ import { batcherOf } from "./batcher.ts";
 import { compileModel } from "./compile-model.ts";
 import { AdmissionError } from "./error.ts";
 import { openTarget } from "./open-target.ts";
-import { readOperation } from "./read-operation.ts";
+import { operationReader } from "./read-operation.ts";
 import { asAdmissionError } from "./solver-errors.ts";
 import type { Admitter, AdmitterOptions } from "./types.ts";
 
@@ -34,9 +34,15 @@ export async function openAdmitter(options: AdmitterOptions): Promise<Admitter> 
     lints = "error",
     onNotice = (message) => void process.stderr.write(`yichus: ${message}\n`),
   } = options;
-  const declared = await programsOf(options.sources);
+  const declared = await programsOf(options.sources, options);
   if (typeof declared === "string") throw new AdmissionError("setup", declared);
   const model = compileModel(declared, lints, onNotice);
+  let read: ReturnType<typeof operationReader>;
+  try {
+    read = operationReader(model, options);
+  } catch (error) {
+    throw asAdmissionError(error, model, "setup");
+  }
   const target = await openTarget(model, {
     ...options,
     searchBound,
@@ -51,7 +57,7 @@ export async function openAdmitter(options: AdmitterOptions): Promise<Admitter> 
     submit: (operation) =>
       new Promise((resolve, reject) => {
         try {
-          enqueue({ entry: readOperation(model, operation), resolve, reject });
+          enqueue({ entry: read(operation), resolve, reject });
         } catch (error) {
           reject(asAdmissionError(error, model, "operation"));
         }

@@ -1,23 +1,34 @@
 import { depthMax, type ExactJson } from "@receipts/formats/json/exact-json.ts";
 import { inMessage } from "@receipts/formats/text/message-text.ts";
+import { amountsByOperation, inUnits } from "../admission/layout/amounts.ts";
+import type { Layout } from "../admission/layout/layout.ts";
 import type { Operation } from "../index.ts";
 import { sourcesFault } from "../program/fault.ts";
 import { AdmissionError } from "./error.ts";
 import { type Entry, entryOf, type Model } from "./model.ts";
 
-/** Reads an operation that a caller submitted. Throws an `AdmissionError` or a `FaultError`. */
-export function readOperation(model: Model, given: Operation): Entry {
-  const { id, operation, input }: Partial<Operation> = given ?? {};
-  if (typeof id !== "string" || id === "" || typeof operation !== "string") {
-    throw new AdmissionError(
-      "operation",
-      "An operation needs a non-empty string `id`, the name of its `operation`, and an `input`.",
-    );
-  }
-  const faultAt = (pointer: string, message: string, hint?: string) =>
-    sourcesFault(`Operation ${inMessage(id)}: at ${pointer}: ${message}.`, hint);
-  const json = exactJsonOf(input, 0, (message) => faultAt("/input", message));
-  return entryOf(model, model.reader.read({ id, operation, input: json }, faultAt));
+/** Returns a reader for the operations that callers submit. Both throw an `AdmissionError` or a `FaultError`. */
+export function operationReader(model: Model, layout: Layout): (given: Operation) => Entry {
+  const { scale = 0 } = layout;
+  const amountsOf = amountsByOperation(model.program, layout);
+  return (given) => {
+    const { id, operation, input }: Partial<Operation> = given ?? {};
+    if (typeof id !== "string" || id === "" || typeof operation !== "string") {
+      throw new AdmissionError(
+        "operation",
+        "An operation needs a non-empty string `id`, the name of its `operation`, and an `input`.",
+      );
+    }
+    const faultAt = (pointer: string, message: string, hint?: string) =>
+      sourcesFault(`Operation ${inMessage(id)}: at ${pointer}: ${message}.`, hint);
+    const json = exactJsonOf(input, 0, (message) => faultAt("/input", message));
+    const amounts = scale === 0 ? undefined : amountsOf.get(operation);
+    const scaled =
+      amounts === undefined
+        ? json
+        : inUnits(json, { amounts, scale }, (pointer, why) => faultAt(`/input${pointer}`, why));
+    return entryOf(model, model.reader.read({ id, operation, input: scaled }, faultAt));
+  };
 }
 
 function exactJsonOf(value: unknown, depth: number, fault: (why: string) => Error): ExactJson {

@@ -10,8 +10,10 @@ export type AdmitterOptions = {
   /** A column with a unique index. */
   readonly keyColumn: string;
   readonly balanceColumn: string;
-  /** The decimal places of a `numeric` balance column. With 2, an amount of 1250 is 12.50. */
+  /** The decimal places of a `numeric` balance column. Amounts are then decimal, such as `"12.50"`. */
   readonly scale?: number | undefined;
+  /** The fields that `scale` applies to, if an input has several numbers. */
+  readonly amountField?: readonly string[] | undefined;
   /** The table of applied ids. Default: `yichus_applied_TABLE_COLUMN`, in the schema of `table`. */
   readonly idsTable?: string | undefined;
   /** The most operations in one transaction. Default: 1,000. */

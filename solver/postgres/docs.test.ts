@@ -1,0 +1,30 @@
+import { spawnSync } from "node:child_process";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { expect, onTestFinished, test } from "vitest";
+import { databaseAt, testServer } from "./database.testing.ts";
+
+const { server } = await testServer();
+
+function blockOf(page: string, language: string): string {
+  const text = readFileSync(`docs/admit/${page}.md`, "utf8");
+  return new RegExp(`\`\`\`${language}.*\n([^]*?)\`\`\``).exec(text)?.[1] ?? "";
+}
+
+test("the PostgreSQL quick start commits a batch in five lines, and the service example follows it", async () => {
+  // Inside the repository, so that `npx` and the import find the package.
+  mkdirSync("build", { recursive: true });
+  const cwd = resolve(mkdtempSync("build/yichus-postgres-"));
+  onTestFinished(() => rmSync(cwd, { recursive: true, force: true }));
+  const db = databaseAt(server.url());
+  await db.sql(blockOf("postgresql", "sql"));
+  const env = { ...process.env, DATABASE_URL: db.url };
+  const script = blockOf("postgresql", "sh");
+  expect(script.trimEnd().split("\n")).toHaveLength(5);
+  const run = spawnSync("sh", ["-ec", `exec 2>&1\n${script}`], { cwd, env, encoding: "utf8" });
+  expect(run).toMatchObject({ status: 0, stdout: blockOf("postgresql", "text") });
+  writeFileSync(join(cwd, "service.mts"), blockOf("services", "ts"));
+  const service = spawnSync(process.execPath, ["service.mts"], { cwd, env, encoding: "utf8" });
+  expect(service).toMatchObject({ status: 0, stdout: "admitted\n", stderr: "" });
+  expect(await db.balances()).toEqual({ ann: "50", bo: "190", cy: "60" });
+});

@@ -1,0 +1,24 @@
+import { readFileSync, writeSync } from "node:fs";
+import { AdmissionError, type Operation, openAdmitter } from "./index.ts";
+
+// A service for faults.test.ts: submits the operations of a job file, and prints each verdict once it has it.
+
+const { options, operations } = JSON.parse(readFileSync(process.argv[2] ?? "", "utf8"));
+const admitter = await openAdmitter({ ...options, onNotice: () => undefined });
+const pending: Iterator<Operation> & Iterable<Operation> = operations.values();
+
+async function submit(operation: Operation): Promise<string> {
+  try {
+    return (await admitter.submit(operation)).verdict;
+  } catch (error) {
+    if (!(error instanceof AdmissionError) || error.code === "operation") throw error;
+    return submit(operation);
+  }
+}
+
+async function caller(): Promise<void> {
+  for (const operation of pending) writeSync(1, `${operation.id}:${await submit(operation)}\n`);
+}
+
+await Promise.all(Array.from({ length: 12 }, caller));
+await admitter.close();
