@@ -156,3 +156,17 @@ test("a scenario as data; a program that takes too many steps, or a reader who h
 test("the type of a name, around errors too", async () => {
   expect(await inspect([sound, faulty], "b.bosatsu", 38)).toMatchObject({ name: "x", type: "Int" });
 });
+
+test("admit takes JSON rules, and returns their errors as problems", async () => {
+  const limits = { quota: { atLeast: 0 } };
+  const text = JSON.stringify({ operations: { call: { takes: ["user"] } }, limits, newKeys: 1 });
+  const batch = ["a", "b"].map((id) => ({ id, operation: "call", input: { user: "ann" } }));
+  expect(await admit({ sources: [{ path: "rules.json", text }], batch })).toMatchObject({
+    admitted: ["a"],
+    document: expect.stringContaining('"handlers": "none"'),
+  });
+  expect(await admit({ sources: [{ path: "rules.json", text: "{}" }], batch })).toMatchObject({
+    ok: false,
+    problems: [{ message: expect.stringContaining("rules.json: at /operations") }],
+  });
+});

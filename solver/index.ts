@@ -107,7 +107,7 @@ export async function evaluate(
 }
 
 export type Batch = Limits & {
-  /** A specification, its handlers and all that they import. */
+  /** A specification, its handlers and all that they import; or one file of JSON rules (`*.json`). */
   readonly sources: readonly Source[];
   /** In the order of arrival: as data, or as a file of JSON. */
   readonly batch: readonly Operation[] | Source;
@@ -189,8 +189,16 @@ export async function admit({
     explain ? import("@receipts/formats/solver/admission-sentences.ts") : undefined,
   ]);
   const given = { lints: "error", searchBound: searchBoundDefault, ...options } as const;
+  const declared = sources.some(({ path }) => path.endsWith(".json"))
+    ? await (await import("./admission/tables.ts")).tables.programsOf(sources, layout)
+    : { sources };
+  if (typeof declared === "string") {
+    const { oneFinding } = await import("./program/findings.ts");
+    const { diagnostics, problems } = oneFinding("UnfitProgram", declared);
+    return { ok: false, problems: diagnostics, printed: problems };
+  }
   const admitted = await engine.admit({
-    sources,
+    ...declared,
     batch: fileOf(batch, "batch.json"),
     carried,
     state,

@@ -48,6 +48,16 @@ const layout = {
   },
 } as const;
 
+const database = {
+  database: { takes: "url", about: "commit the admitted operations to this PostgreSQL database" },
+  table: { takes: "name", about: "the table of balances, as NAME or SCHEMA.NAME" },
+  idsTable: {
+    takes: "name",
+    about: "the table of applied ids (default: yichus_applied_TABLE_COLUMN)",
+  },
+  dryRun: { about: "with --database, decide without writing to the database or the queue" },
+} as const;
+
 const tables = () => import("./admission/tables.ts");
 
 /** Extends the pages' `admit` with tables, states and compact results. */
@@ -79,10 +89,17 @@ With --carry, queued operations are decided before the batch, and the queue file
 operations that are still waiting. The queue records the admitted ids, and rejects a batch that repeats one.
 It also rejects any balances but those after the previous write, unless you pass --accept-state.
 
+With --database, --table, --key-column and --balance-column, the balances come from a PostgreSQL table, and the
+admitted operations are committed to it in one transaction. Every operation needs an id. Applied ids are recorded
+in a table that is created on first use, so the command is safe to retry and to run concurrently. The URL means
+what it means to psql.
+
 Examples:
   yichus admit ledger.bosatsu ledger.spec.bosatsu ledger_handlers.bosatsu \\
     --batch batch-sample.json --result admission.json
   yichus admit shop/ --batch monday.json --state balances.csv --next-state balances-after.csv
+  yichus admit rules.json --batch batch.csv --database postgres:///shop \\
+    --table accounts --key-column account --balance-column balance
 
 Exit codes: 0 every operation was decided and the replay found no drift; 1 an operation is inconclusive or
 the handlers drift from the specification; 2 could not run, and no result was written; 3 internal error
@@ -98,10 +115,13 @@ the handlers drift from the specification; 2 could not run, and no result was wr
     },
     acceptState: { about: "with --carry, accept balances that changed after the previous write" },
     ...layout,
+    ...database,
     compact: { about: "write a compact result, about the size of the batch" },
   },
   run: async (given, world) =>
-    (await import("./tasks/admit.ts")).admitBatch({ ...given, tables }, world),
+    (given.database ?? given.table ?? given.idsTable) === undefined && !given.dryRun
+      ? (await import("./tasks/admit.ts")).admitBatch({ ...given, tables }, world)
+      : (await import("./postgres/command.ts")).admitToDatabase({ ...given, tables }, world),
 });
 
 const explain = command({

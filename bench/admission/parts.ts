@@ -6,4 +6,10 @@ import { postgresParts } from "./postgres.ts";
 import { searchPart } from "./search.ts";
 
 /** What an admission costs, from the batch's text to the result's. */
-export const parts: readonly Part[] = [batchPart, searchPart, contestedPart, millionPart, ...postgresParts];
+export const parts: readonly Part[] = [
+  batchPart,
+  searchPart,
+  contestedPart,
+  millionPart,
+  ...postgresParts,
+];

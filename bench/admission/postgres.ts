@@ -71,7 +71,10 @@ function plansOf(workload: Workload, inFlight: number): readonly FigurePlan[] {
   return [
     {
       id: idOf(workload, inFlight, "rate"),
-      title: { en: `transfers committed to PostgreSQL, ${en}`, ja: `PostgreSQL への振替のコミット${ja}` },
+      title: {
+        en: `transfers committed to PostgreSQL, ${en}`,
+        ja: `PostgreSQL への振替のコミット${ja}`,
+      },
       unit: "per second",
       better: "more",
       reference,

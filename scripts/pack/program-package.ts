@@ -24,6 +24,8 @@ const contents = {
     folder: "solver",
     readme: [
       "docs/admit/quick-start.md",
+      "docs/admit/postgresql.md",
+      "docs/admit/services.md",
       "docs/admit/rules.md",
       "docs/admit/batches.md",
       "docs/admit/tables.md",

@@ -34,7 +34,9 @@ export function librariesOf(program: Program): Readonly<Record<string, string>> 
   const index = join(dirname(entryPoints[program]), "index.ts");
   return {
     ...(existsSync(inRoot(index)) ? { index } : {}),
-    ...(program === "yichus" ? { postgres: "solver/postgres/index.ts", race: "solver/race/library/expect-no-race.ts" } : {}),
+    ...(program === "yichus"
+      ? { postgres: "solver/postgres/index.ts", race: "solver/race/library/expect-no-race.ts" }
+      : {}),
   };
 }
 

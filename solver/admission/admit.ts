@@ -84,7 +84,7 @@ export async function admit(submission: Submission): Promise<Admitted> {
 }
 
 /** Replaces a position in the program generated from JSON rules, which the user never sees, with the path. */
-function withoutGenerated(fault: Fault): Fault {
+export function withoutGenerated(fault: Fault): Fault {
   const { at, message } = fault;
   if (at.tag !== "source" || !at.place.path.endsWith(".json")) return fault;
   return { ...fault, at: { tag: "sources" }, message: `${at.place.path}: ${message}` };
@@ -139,16 +139,18 @@ function isJsonArray({ text }: Source): boolean {
   return first === "[";
 }
 
-function isClean({ decision, replay: replayed }: Judged): boolean {
+/** Returns whether every operation is decided and the replay found no drift. */
+export function isClean({ decision, replay: replayed }: Judged): boolean {
   return replayed.drift === undefined && !decision.reasons.some(isUndecided);
 }
 
-async function digests({
+/** Returns the path and digest of each input file. */
+export async function digests({
   sources,
   batch,
   carried,
   state,
-}: Submission): Promise<
+}: Pick<Submission, "sources" | "batch" | "carried" | "state">): Promise<
   Omit<AdmissionFiles, "state"> & { readonly state?: AdmissionFiles["batch"] }
 > {
   const file = async ({ path, text, sha256 }: GivenFile): Promise<AdmissionFiles["batch"]> => ({

@@ -32,8 +32,9 @@ export async function programOf(
 /** Converts the JSON rules among the sources. Returns a message on error. */
 export async function programsOf(
   given: readonly Source[],
+  layout: Pick<Layout, "scale"> = {},
 ): Promise<{ readonly sources: readonly GivenFile[]; readonly isDeclared: boolean } | string> {
-  const made = await Promise.all(given.map((source) => programOf(source)));
+  const made = await Promise.all(given.map((source) => programOf(source, layout)));
   const sources = made.filter((each) => typeof each !== "string");
   const isDeclared = given.some(({ path }) => path.endsWith(".json"));
   return made.find((each) => typeof each === "string") ?? { sources, isDeclared };

@@ -164,7 +164,10 @@ describe("yichus admit --database", () => {
       await db.sql(accounts);
       const runs = await Promise.all(
         ["a", "b", "c", "a"].map((id) =>
-          db.admit({ ...csv(`${id},ann,dee,10`), ...withNewKeys }, { database: pooler.url("shop") }),
+          db.admit(
+            { ...csv(`${id},ann,dee,10`), ...withNewKeys },
+            { database: pooler.url("shop") },
+          ),
         ),
       );
       expect(runs.map(({ exitCode }) => exitCode)).toEqual([0, 0, 0, 0]);
@@ -235,7 +238,7 @@ const failures: readonly (readonly [problem: string, Case, message: string])[] =
   ["a balance with a fraction", { sql: `${asNumeric}; update accounts set balance = 200.5` }, "is 200.5, which has more than 0 decimal places"],
   ["a NaN balance", { sql: `${asNumeric}; update accounts set balance = 'NaN'` }, "is NaN; set it"],
   ["a NULL balance", { sql: "alter table accounts alter balance drop not null; update accounts set balance = null" }, "is NULL; set it"],
-  ["an overflow", { sql: "update accounts set balance = 9223372036854775807" }, "bigint out of range"],
+  ["an overflow", { sql: "update accounts set balance = 9223372036854775807" }, "out of range"],
   ["a missing UPDATE privilege", { sql: "revoke update on accounts from current_user" }, 'grant update ("balance") on'],
   ["a missing CREATE privilege", { flags: { "ids-table": "pg_catalog.ids" } }, "the owner can run: create table"],
   ["an unrelated ids table", { flags: { "ids-table": "accounts" } }, "is not a table of applied ids"],

@@ -63,9 +63,7 @@ export function commitBatch(target: Target, entries: readonly Entry[]): Promise<
     // The server writes while the handlers are replayed. Nothing is committed unless both succeed.
     const writing = writes && ids && write(session, table, ids, writes);
     const { judged, missed } = await beside(writing, decided.replay);
-    const unread = [...missed].filter((key) => !keys.has(key));
-    for (const key of unread) keys.add(key);
-    if (unread.length > 0) throw new Conflict("the handlers keep reading further keys");
+    restartToRead(missed, keys);
     if (writing === undefined || judged.replay.drift !== undefined) {
       await session({ text: "rollback" });
       return { ...sorted, judged, isCommitted: false };
@@ -74,6 +72,13 @@ export function commitBatch(target: Target, entries: readonly Entry[]): Promise<
     await commit();
     return { ...sorted, judged, isCommitted: true };
   });
+}
+
+/** Adds the keys that handlers looked for to those that are read, and restarts the transaction if any is new. */
+function restartToRead(missed: ReadonlySet<string>, keys: Set<string>): void {
+  const before = keys.size;
+  for (const key of missed) keys.add(key);
+  if (keys.size > before) throw new Conflict("the handlers keep reading further keys");
 }
 
 /** Runs `work` now, and settles as it does once `pending` has settled. */

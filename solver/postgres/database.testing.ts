@@ -51,7 +51,12 @@ export function databaseAt(url: string) {
   const client = connect();
   const sql = async (text: string): Promise<readonly unknown[][]> =>
     (await (await client).query({ text, rowMode: "array" })).rows;
-  const place = { database: url, table: "accounts", keyColumn: "account", balanceColumn: "balance" };
+  const place = {
+    database: url,
+    table: "accounts",
+    keyColumn: "account",
+    balanceColumn: "balance",
+  };
   return {
     url,
     sql,

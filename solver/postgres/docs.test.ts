@@ -1,6 +1,7 @@
 import { spawnSync } from "node:child_process";
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { join, resolve } from "node:path";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { delimiter, dirname, join, resolve } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { databaseAt, testServer } from "./database.testing.ts";
 
@@ -12,13 +13,16 @@ function blockOf(page: string, language: string): string {
 }
 
 test("the PostgreSQL quick start commits a batch in five lines, and the service example follows it", async () => {
-  // Inside the repository, so that `npx` and the import find the package.
-  mkdirSync("build", { recursive: true });
-  const cwd = resolve(mkdtempSync("build/yichus-postgres-"));
+  const cwd = mkdtempSync(join(tmpdir(), "yichus-postgres-"));
   onTestFinished(() => rmSync(cwd, { recursive: true, force: true }));
+  writeFileSync(join(cwd, "package.json"), "{}\n");
+  mkdirSync(join(cwd, "node_modules/.bin"), { recursive: true });
+  symlinkSync(resolve("solver"), join(cwd, "node_modules/yichus"));
+  symlinkSync(resolve("solver/yichus.mjs"), join(cwd, "node_modules/.bin/yichus"));
   const db = databaseAt(server.url());
   await db.sql(blockOf("postgresql", "sql"));
-  const env = { ...process.env, DATABASE_URL: db.url };
+  const PATH = [dirname(process.execPath), process.env["PATH"]].join(delimiter);
+  const env = { ...process.env, PATH, DATABASE_URL: db.url };
   const script = blockOf("postgresql", "sh");
   expect(script.trimEnd().split("\n")).toHaveLength(5);
   const run = spawnSync("sh", ["-ec", `exec 2>&1\n${script}`], { cwd, env, encoding: "utf8" });

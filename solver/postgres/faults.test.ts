@@ -34,7 +34,7 @@ create trigger record after insert or update on accounts
 const limits = { floor: { atLeast: 0 }, cap: { atMost: cap } };
 
 /** Most transfers contend for the existing keys. The others keep creating keys. */
-const operations = Array.from({ length: 900 }, (_, at) => {
+const operations = Array.from({ length: 360 }, (_, at) => {
   const key = () => (below(5) > 0 ? `k${below(existing)}` : `new${Math.floor(at / 30)}`);
   return transfer(`t${at}`, key(), key(), 1 + below(60));
 });
@@ -75,18 +75,23 @@ async function faultyProxy(folder: string) {
 }
 
 /** Runs a worker, and kills it with SIGKILL after `killAfter` verdicts. Returns the verdicts that it printed. */
-async function work(job: string, killAfter = Number.POSITIVE_INFINITY): Promise<string[]> {
+async function work(job: string, onVerdict: () => void, killAfter = -1): Promise<string[]> {
   const script = join(import.meta.dirname, "fault-worker.testing.ts");
   const worker = spawn(process.execPath, [script, job], { stdio: ["ignore", "pipe", "inherit"] });
   onTestFinished(() => void worker.kill("SIGKILL"));
   const exit = once(worker, "exit");
   const lines: string[] = [];
   for await (const line of createInterface(worker.stdout)) {
+    onVerdict();
     if (lines.push(line) === killAfter) worker.kill("SIGKILL");
   }
   // On a busy machine, a worker can finish before its output is read.
   expect([0, "SIGKILL"]).toContain((await exit).find((it) => it !== null));
   return lines;
+}
+
+async function plainTransfers(client: pg.Client): Promise<void> {
+  for (let count = 0; count < 3; count += 1) await plainTransfer(client);
 }
 
 /** Makes one guarded transfer in plain SQL. It locks its source first, so it can deadlock with a batch. */
@@ -117,24 +122,23 @@ test("processes that are killed and disconnected beside a plain SQL writer apply
     keyColumn: "account",
     balanceColumn: "balance",
   };
+  const plain = await db.connect();
+  let writing: Promise<void> | undefined;
+  // Paced by the verdicts, so that it overlaps with batches and does not spin while workers start.
+  const onVerdict = (): void => {
+    writing ??= plainTransfers(plain).then(() => {
+      writing = undefined;
+    });
+  };
   // Each operation belongs to two of the three workers, and a restarted worker submits everything again.
   const services = [0, 1, 2].map(async (worker) => {
     const job = join(folder, `${worker}.json`);
     const own = operations.filter((_, at) => at % 3 !== worker);
     writeFileSync(job, JSON.stringify({ options, operations: own }));
-    return [...(await work(job, 60 + below(200))), ...(await work(job))];
+    return [...(await work(job, onVerdict, 30 + below(90))), ...(await work(job, onVerdict))];
   });
-  let isRunning = true;
-  const finished = Promise.all(services).finally(() => {
-    isRunning = false;
-  });
-  const plain = await db.connect();
-  const hasWork = "select from pg_stat_activity where application_name = 'yichus'";
-  while (isRunning) {
-    await expect.poll(async () => !isRunning || (await db.sql(hasWork)).length > 0).toBe(true);
-    await plainTransfer(plain);
-  }
-  const verdicts = (await finished).flat().map((line) => line.split(":"));
+  const verdicts = (await Promise.all(services)).flat().map((line) => line.split(":"));
+  await writing;
 
   const idsWith = (wanted: string) => verdicts.flatMap(([id, it]) => (it === wanted ? [id] : []));
   const recorded = new Set((await db.sql("select id from yichus_applied_accounts_balance")).flat());

@@ -161,6 +161,22 @@ describe("submit", () => {
     expect(await submitted).toMatchObject({ verdict: "deferred" });
   });
 
+  test("applies both operations when two admitters create the same key", async () => {
+    const db = await database();
+    const sources = [rules({ newKeys: 5 })];
+    const admitters = [await db.open({ sources }), await db.open({ sources })];
+    const other = await db.connect();
+    // Both decide that the key is missing before either can insert it.
+    await other.query("begin; lock table accounts in share mode");
+    const submitted = admitters.map(({ submit }, at) =>
+      submit(transfer(`t${at}`, at === 0 ? "ann" : "bo", "dee", 10)),
+    );
+    await expect.poll(() => db.sql("select from pg_locks where not granted")).toHaveLength(2);
+    await other.query("commit");
+    expect(await outcomes(submitted)).toEqual(["admitted", "admitted"]);
+    expect(await db.balances()).toEqual({ ann: "190", bo: "50", cy: "40", dee: "25" });
+  });
+
   test("counts a row of a sum that another writer inserts while it decides", async () => {
     const db = await database();
     const limits = { cap: { atMost: 100, sumOf: ["cy", "dee"] } };

@@ -54,7 +54,7 @@ export function decideRows(
   const question = askingAbout(scope.program, balancesOf(snapshot), true)(requests, searchBound);
   const decision = decide(question, mode);
   const replayRows = (): ReplayedRows => {
-    const start = startOf(model, rows);
+    const start = startOf(model, snapshot);
     const { program, missed } = watching(scope.program, start.state);
     checkView(program, start.state, rows);
     const replaying = { program, question, requests, places: placesOf(question), start };
@@ -82,9 +82,15 @@ function balancesOf({ scope, rows, canStore }: Snapshot): ReadonlyMap<string, In
 /** The most rows that are searched for a suggestion, since each unknown key needs a scan. */
 const suggestionRows = 100;
 
-function startOf({ types }: Model, rows: Snapshot["rows"]): Start {
+function startOf({ types }: Model, { scope, rows }: Snapshot): Start {
   const { add, gathered } = types.gatherDict();
-  for (const [key, balance] of rows) add(key, balance);
+  // The batch's own strings go in first, so that the handlers' lookups match by identity.
+  let added = 0;
+  for (const key of scope.keys) {
+    const balance = rows.get(key);
+    if (balance !== undefined && add(key, balance)) added += 1;
+  }
+  if (added < rows.size) for (const [key, balance] of rows) add(key, balance);
   return {
     state: gathered(),
     size: rows.size,

@@ -25,7 +25,10 @@ async function race(batches: Batches, more: object = {}, edit = (sql: string): s
       await session({ text: accounts });
       const names = { table: "accounts", keyColumn: "account", balanceColumn: "balance" };
       const table = await inspectTable(session, names, "create");
-      const ids = await openIdsTable(session, table, { isDryRun: false, onNotice: () => undefined });
+      const ids = await openIdsTable(session, table, {
+        isDryRun: false,
+        onNotice: () => undefined,
+      });
       // The time would make every run end differently.
       await session({ text: `alter table ${ids?.sql} drop applied_at` });
       tables = { table, ids };
@@ -69,15 +72,25 @@ test("two batches that contend for a balance and an id have no race", async () =
 test("two batches that bound a sum over different keys race once the row locks are removed", async () => {
   const limits = { reserve: { atLeast: 200, sumOf: ["ann", "bo"] } };
   const operations = { spend: { takes: ["source"], amount: "amount" } };
-  const spend = (source: string) => [{ id: source, operation: "spend", input: { source, amount: 60 } }];
+  const spend = (source: string) => [
+    { id: source, operation: "spend", input: { source, amount: 60 } },
+  ];
   const batches = { ana: spend("ann"), ben: spend("bo") };
   await race(batches, { limits, operations });
-  const unlocked = race(batches, { limits, operations }, (sql) => sql.replace(" for no key update", ""));
+  const unlocked = race(batches, { limits, operations }, (sql) =>
+    sql.replace(" for no key update", ""),
+  );
   await expect(unlocked).rejects.toThrow(/interleavings of ana and ben fail/);
 });
 
-test("two batches that create keys of one sum have no race", async () => {
-  const limits = { cap: { atMost: 50, sumOf: ["dee", "eve"] } };
-  const batches = { ana: [transfer("a", "ann", "dee", 40)], ben: [transfer("b", "bo", "eve", 40)] };
-  expect(Number((await race(batches, { limits, newKeys: 0 })).orders)).toBeGreaterThan(2);
-});
+// The restart after a conflict multiplies the interleavings, so this race is run by the nightly workflow.
+if (process.env["TEST_ALL"] !== undefined) {
+  test("two batches that create keys of one sum have no race", async () => {
+    const limits = { cap: { atMost: 50, sumOf: ["dee", "eve"] } };
+    const batches = {
+      ana: [transfer("a", "ann", "dee", 40)],
+      ben: [transfer("b", "bo", "eve", 40)],
+    };
+    expect(Number((await race(batches, { limits, newKeys: 0 })).orders)).toBeGreaterThan(2);
+  });
+}

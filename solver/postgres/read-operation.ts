@@ -45,7 +45,8 @@ function exactJsonOf(value: unknown, depth: number, fault: (why: string) => Erro
   if (depth === depthMax) throw fault(`the input is nested more than ${depthMax} levels deep`);
   if (Array.isArray(value)) return value.map((item) => exactJsonOf(item, depth + 1, fault));
   const fields = new Map<string, ExactJson>();
-  for (const [name, field] of Object.entries(value)) {
+  for (const name of Object.keys(value)) {
+    const field: unknown = Reflect.get(value, name);
     if (field !== undefined) fields.set(name, exactJsonOf(field, depth + 1, fault));
   }
   return fields;

@@ -25,7 +25,10 @@ export function writeSetOf(
   let relied: ReadonlySet<string> | undefined;
   for (const [at, { key, initial, sumOf }] of question.keys.entries()) {
     if (sumOf !== undefined) continue;
-    const delta = subtract(heldOn(decision.held, "credits", at), heldOn(decision.held, "debits", at));
+    const delta = subtract(
+      heldOn(decision.held, "credits", at),
+      heldOn(decision.held, "debits", at),
+    );
     const balance = numberText(add(initial, delta), scale);
     if (!snapshot.rows.has(key)) {
       relied ??= keysReliedOn(admitted, snapshot);

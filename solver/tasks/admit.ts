@@ -1,6 +1,6 @@
 import type { Files, World } from "@receipts/command-line/world.ts";
 import { type AdmissionInParts, admissionText } from "@receipts/formats/solver/admission-text.ts";
-import type { GivenFile, Submission } from "../admission/admit.ts";
+import type { Admitted, GivenFile, Submission } from "../admission/admit.ts";
 import { admit } from "../admission/admit.ts";
 import type { Mode } from "../admission/decide/decide.ts";
 import type { Layout } from "../admission/layout/layout.ts";
@@ -9,7 +9,7 @@ import type { Source } from "../bosatsu/tree/source.ts";
 import { reportFaults } from "./refusal.ts";
 import { type ReadText, readSources, readText } from "./sources.ts";
 
-type Options = Layout & {
+export type AdmitFlags = Layout & {
   readonly paths: readonly string[];
   readonly batch: string;
   readonly result: string | undefined;
@@ -28,7 +28,7 @@ type Options = Layout & {
 };
 
 /** Runs `yichus admit` and returns its exit status. */
-export async function admitBatch(options: Options, world: World): Promise<number> {
+export async function admitBatch(options: AdmitFlags, world: World): Promise<number> {
   const given = await readGiven(options, world.files);
   if (Array.isArray(given)) return reportFaults(world, given);
   const { searchBound, mode, replay } = options;
@@ -48,7 +48,18 @@ export async function admitBatch(options: Options, world: World): Promise<number
   });
   if (admitted.problems !== "") world.error(admitted.problems);
   if (admitted.admission === undefined) return admitted.status;
-  const { admission, deferred, nextState, status } = admitted;
+  await report(admitted, options, world);
+  return admitted.status;
+}
+
+type Reported = Pick<Extract<Admitted, { status: 0 | 1 }>, "admission" | "deferred" | "nextState">;
+
+/** Writes the output files, then prints the result. */
+export async function report(
+  { admission, deferred, nextState }: Reported,
+  options: AdmitFlags,
+  world: World,
+): Promise<void> {
   const tables = options.compact === true ? (await options.tables?.())?.tables : undefined;
   const encode = tables?.compactText ?? admissionText;
   world.write([
@@ -59,13 +70,12 @@ export async function admitBatch(options: Options, world: World): Promise<number
   const printed =
     options.format === "json" ? encode(admission) : await linesOf(admission, options, world);
   for (const block of inBlocks(printed)) world.out(block);
-  return status;
 }
 
 /** Returns the report for people; a terminal gets only a summary of a large batch. */
 async function linesOf(
   admission: AdmissionInParts,
-  { explain, result }: Options,
+  { explain, result }: AdmitFlags,
   { watched }: World,
 ): Promise<Iterable<string>> {
   const { admissionLines, summaryLines } = await import("../admission/result/text.ts");
@@ -86,10 +96,10 @@ function* inBlocks(pieces: Iterable<string>): Generator<string> {
   yield block;
 }
 
-type Given = Pick<Submission, "sources" | "isDeclared" | "batch" | "carried" | "state">;
+export type Given = Pick<Submission, "sources" | "isDeclared" | "batch" | "carried" | "state">;
 
 /** Reads all input files, or returns error messages. */
-async function readGiven(options: Options, files: Files): Promise<Given | string[]> {
+export async function readGiven(options: AdmitFlags, files: Files): Promise<Given | string[]> {
   const reading = readSources(files, options.paths);
   if (!reading.ok) return [...reading.faults];
   const { tables } = options;
@@ -128,15 +138,11 @@ type Declared = Pick<Submission, "sources" | "isDeclared">;
 /** Turns JSON declarations into Bosatsu sources, or returns an error message. */
 async function withDeclared(
   sources: readonly Source[],
-  { tables: load, scale }: Options,
+  { tables: load, scale }: AdmitFlags,
 ): Promise<Declared | string> {
   const isDeclared = sources.some(({ path }) => path.endsWith(".json"));
   if (load === undefined || !isDeclared) return { sources };
-  const { programOf } = (await load()).tables;
-  const made = await Promise.all(sources.map((source) => programOf(source, { scale })));
-  const fault = made.find((each) => typeof each === "string");
-  if (fault !== undefined) return fault;
-  return { sources: made.filter((each) => typeof each !== "string"), isDeclared: true };
+  return (await load()).tables.programsOf(sources, { scale });
 }
 
 async function readCarried(files: Files, path: string): Promise<ReadText> {

@@ -171,8 +171,8 @@ test("yichus/race finds a race where ES modules cannot be loaded, as in Jest", (
   expect(bundle.match(/\bimport\(.*/g)).toBeNull();
 });
 
-test("the types of yichus, yichus/race and evenly resolve with moduleResolution node10", () => {
-  const imports = ["yichus", "yichus/race", "evenly"].map(
+test("the types of each entry of yichus and evenly resolve with moduleResolution node10", () => {
+  const imports = ["yichus", "yichus/postgres", "yichus/race", "evenly"].map(
     (name, index) => `export * as module${index} from "${name}";\n`,
   );
   writeFileSync(path.join(folder, "node10.ts"), imports.join(""));

@@ -19,10 +19,21 @@ export type AdmissionInParts = Omit<Admission, "keys" | "operations"> & {
  * caller must build fields in the schema's order, which a test checks. Undefined fields are left out.
  */
 export function* admissionText(admission: AdmissionInParts): Generator<string> {
-  const { keys, operations, ...others } = admission;
+  const { keys, operations, database, ...others } = admission;
   const { schema, state, handlers, scale, sources, batch, carried, searchBound, mode, ...after } =
     others;
-  const before = { schema, state, handlers, scale, sources, batch, carried, searchBound, mode };
+  const before = {
+    schema,
+    state,
+    handlers,
+    scale,
+    database,
+    sources,
+    batch,
+    carried,
+    searchBound,
+    mode,
+  };
   const head = JSON.stringify(before, null, 2).slice(0, -"\n}".length);
   yield `${head},\n  "keys": `;
   yield* listText(keys);

@@ -108,6 +108,10 @@ export const newerAdmissionSchema = z.strictObject({
   handlers: z.optional(z.literal("none")),
   /** The decimal places of the user's amounts. All numbers in the result are in whole units. */
   scale: z.optional(z.int().check(z.gte(1), z.lte(18))),
+  /** Set when the state is a database table. `operations` leaves out the ids that were already applied. */
+  database: z.optional(
+    z.strictObject({ committed: z.boolean(), alreadyApplied: z.array(z.string()) }),
+  ),
   ...before,
   operations: z.array(newerOperationSchema),
   ...after,

@@ -19,6 +19,7 @@ export const compactSchema = z.strictObject({
   state: whole.state,
   handlers: whole.handlers,
   scale: whole.scale,
+  database: whole.database,
   sources: whole.sources,
   batch: whole.batch,
   carried: whole.carried,
@@ -54,10 +55,19 @@ export type Compact = z.infer<typeof compactSchema>;
 /** Yields the compact form in pieces, one operation per line. */
 export function* compactText(admission: AdmissionInParts): Generator<string> {
   const { state, handlers, scale, sources, batch, carried, searchBound, mode } = admission;
-  const { components, order, price, replay } = admission;
+  const { database, components, order, price, replay } = admission;
   const { bounds, keys } = numbered(admission.keys);
   const places = new Map(keys.map(([key], place) => [key, place]));
-  const before = { schema: "yichus.compact/1", state, handlers, scale, sources, batch, carried };
+  const before = {
+    schema: "yichus.compact/1",
+    state,
+    handlers,
+    scale,
+    database,
+    sources,
+    batch,
+    carried,
+  };
   const rest = { searchBound, mode, bounds, keys, components, order, price, replay };
   yield `${JSON.stringify({ ...before, ...rest }).slice(0, -1)},"operations":[`;
   let separator = "\n";

@@ -83,7 +83,8 @@ const digitsMax = 15;
 
 /** Reads a small integer, or its canonical decimal form. Returns undefined for anything else. */
 export function readInt(json: ExactJson | undefined): number | undefined {
-  if (typeof json === "bigint") return Number.isSafeInteger(Number(json)) ? Number(json) : undefined;
+  if (typeof json === "bigint")
+    return Number.isSafeInteger(Number(json)) ? Number(json) : undefined;
   if (typeof json !== "string") return undefined;
   const isNegative = json.charCodeAt(0) === 0x2d;
   const start = isNegative ? 1 : 0;

@@ -32,8 +32,10 @@ export type BalancesBefore = readonly Int[] | ((key: number) => Int);
 
 /** Returns the real state before anything has run. */
 export function startOf({ program, start }: Replaying): World {
-  return { state: start?.state ?? program.cell.cell.initial, others: new Map() };
+  return { state: start?.state ?? program.cell.cell.initial, others: noOthers };
 }
+
+const noOthers: World["others"] = new Map();
 
 /**
  * Runs one operation through its handler and compares every key with the balances before it and the
@@ -119,10 +121,14 @@ function isAsDeclared(
   if (changes.length !== effects.length || effects.length > fewEffects) return false;
   for (const { key, delta } of effects) {
     const name = keys[key]?.key;
-    const change = changes.find((each) => each.key === name);
-    if (change?.balance !== add(balanceBefore(balances, key), delta)) return false;
+    if (balanceIn(changes, name) !== add(balanceBefore(balances, key), delta)) return false;
   }
   return true;
+}
+
+function balanceIn(changes: readonly BalanceChange[], key: string | undefined): Int | undefined {
+  for (const change of changes) if (change.key === key) return change.balance;
+  return undefined;
 }
 
 /** Returns where to look for the cause: the step's last write, or the handler when it wrote nothing. */

@@ -1,9 +1,9 @@
-import { add, type Int } from "../../bosatsu/evaluate/int.ts";
+import { add } from "../../bosatsu/evaluate/int.ts";
 import { connectedGroups } from "../../orders/groups.ts";
 import { thingsOf } from "../../orders/subset-table.ts";
 import type { Decision } from "../decide/decide.ts";
-import type { Question } from "../decide/question.ts";
 import type { Drift } from "./drift.ts";
+import { admittedInOrder } from "./orders.ts";
 import { knownStates, type State } from "./states.ts";
 import {
   type BalancesBefore,
@@ -59,22 +59,30 @@ function stepsMost(things: number): number {
 }
 
 function groupsOf({ question }: Replaying, decision: Decision): readonly (readonly number[])[] {
-  const admitted = decision.admitted.flatMap((is, at) => (is ? [at] : []));
-  const memberOf = new Map(admitted.map((at, member) => [at, member]));
-  const sharing: number[][] = question.keys.map(() => []);
-  for (const [member, at] of admitted.entries()) {
-    for (const key of question.operations[at]?.touches ?? []) sharing[key]?.push(member);
+  const admitted = admittedInOrder(decision);
+  const memberOf = new Int32Array(question.operations.length);
+  const firstOn = new Int32Array(question.keys.length).fill(-1);
+  const links: (readonly number[])[] = [];
+  for (let member = 0; member < admitted.length; member += 1) {
+    const at = admitted[member] ?? -1;
+    memberOf[at] = member;
+    for (const key of question.operations[at]?.touches ?? []) {
+      const first = firstOn[key] ?? -1;
+      if (first === -1) firstOn[key] = member;
+      else links.push([first, member]);
+    }
   }
-  const searched = decision.components.map((component) =>
-    component.admitted.flatMap((at) => memberOf.get(at) ?? []),
-  );
-  return connectedGroups(admitted.length, [...sharing, ...searched]).map((group) =>
-    group.flatMap((member) => admitted[member] ?? []),
+  for (const component of decision.components) {
+    links.push(component.admitted.map((at) => memberOf[at] ?? -1));
+  }
+  return connectedGroups(admitted.length, links).map((group) =>
+    group.map((member) => admitted[member] ?? -1),
   );
 }
 
 /** Returns a test of whether a subset keeps the step properties. Other states carry no guarantee. */
 function allowedIn(group: readonly number[], decision: Decision): (subset: number) => boolean {
+  if (decision.componentOf.size === 0) return () => true;
   const touched = new Set(group.flatMap((at) => decision.componentOf.get(at) ?? []));
   const searched = Array.from(touched).flatMap((at) => {
     const component = decision.components[at];
@@ -111,7 +119,8 @@ export function replayFromSubsets(
     if (state === undefined) continue;
     reached[subset] = undefined;
     const balances = balancesAfter(replaying, group, subset);
-    for (const [thing, at] of group.entries()) {
+    for (let thing = 0; thing < group.length; thing += 1) {
+      const at = group[thing] ?? -1;
       const next = subset | (1 << thing);
       if (next === subset || !allowed(next)) continue;
       const stepped = stepFrom(state, replaying, at, balances);
@@ -124,6 +133,8 @@ export function replayFromSubsets(
       }
       if (last[next] === -1) {
         last[next] = thing;
+        // Nothing runs after the whole group.
+        if (next === last.length - 1) continue;
         reached[next] = stateOf(stepped.world, state.sum + sumOf(replaying, at));
       }
     }
@@ -175,28 +186,20 @@ function orderTo(group: readonly number[], subset: number, last: Int8Array): rea
   return order.reverse();
 }
 
-/** Returns the balances after a subset has run, computed on first use. */
+/** Returns the balances after a subset has run. A group is small, so each lookup scans its effects. */
 function balancesAfter(
   { question }: Replaying,
   group: readonly number[],
   subset: number,
 ): BalancesBefore {
-  let changes: ReadonlyMap<number, Int> | undefined;
   return (key) => {
-    changes ??= changesBy(
-      question,
-      thingsOf(subset).map((thing) => group[thing] ?? -1),
-    );
-    return add(question.keys[key]?.initial ?? 0, changes.get(key) ?? 0);
-  };
-}
-
-function changesBy({ operations }: Question, run: readonly number[]): ReadonlyMap<number, Int> {
-  const changes = new Map<number, Int>();
-  for (const at of run) {
-    for (const { key, delta } of operations[at]?.effects ?? []) {
-      changes.set(key, add(changes.get(key) ?? 0, delta));
+    let balance = question.keys[key]?.initial ?? 0;
+    for (let thing = 0; subset >> thing !== 0; thing += 1) {
+      if (((subset >> thing) & 1) === 0) continue;
+      for (const effect of question.operations[group[thing] ?? -1]?.effects ?? []) {
+        if (effect.key === key) balance = add(balance, effect.delta);
+      }
     }
-  }
-  return changes;
+    return balance;
+  };
 }

@@ -20,7 +20,7 @@ import { idAt, operationEntries } from "./operations.ts";
 
 export type AdmissionFiles = Pick<
   Admission,
-  "sources" | "batch" | "carried" | "state" | "handlers" | "scale"
+  "sources" | "batch" | "carried" | "state" | "handlers" | "scale" | "database"
 >;
 
 /**
@@ -128,7 +128,10 @@ function componentIn(
 }
 
 /** Returns the `replay` field of a result. */
-export function replayIn({ question, requests, replay, texts }: Judged, notRun: boolean): AdmissionReplay {
+export function replayIn(
+  { question, requests, replay, texts }: Judged,
+  notRun: boolean,
+): AdmissionReplay {
   const { orders, steps, subsets, drift } = replay;
   if (drift !== undefined) {
     return { status: "drift", orders, steps, subsets, drift: driftIn(drift) };

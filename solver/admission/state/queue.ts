@@ -118,7 +118,11 @@ async function stateAfter({ given, next }: States): Promise<QueueState | undefin
 }
 
 /** Returns the operations to carry, in arrival order. After a drift, the carried ones stay queued without ageing. */
-function deferredBy({ operations, decision, replay: replayed }: Judged): readonly Deferred[] {
+export function deferredBy({
+  operations,
+  decision,
+  replay: replayed,
+}: Judged): readonly Deferred[] {
   return (operations ?? []).flatMap((operation, at) => {
     const age = ageOf(operation) ?? 0;
     const reason = decision.reasons[at];
