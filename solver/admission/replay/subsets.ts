@@ -119,8 +119,7 @@ export function replayFromSubsets(
     if (state === undefined) continue;
     reached[subset] = undefined;
     const balances = balancesAfter(replaying, group, subset);
-    for (let thing = 0; thing < group.length; thing += 1) {
-      const at = group[thing] ?? -1;
+    for (const [thing, at] of group.entries()) {
       const next = subset | (1 << thing);
       if (next === subset || !allowed(next)) continue;
       const stepped = stepFrom(state, replaying, at, balances);
@@ -133,8 +132,6 @@ export function replayFromSubsets(
       }
       if (last[next] === -1) {
         last[next] = thing;
-        // Nothing runs after the whole group.
-        if (next === last.length - 1) continue;
         reached[next] = stateOf(stepped.world, state.sum + sumOf(replaying, at));
       }
     }
