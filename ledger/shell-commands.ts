@@ -102,7 +102,10 @@ const remove = command({
 
 const undo = command({
   name: "undo",
-  about: "undo the last entry, or the given one, by recording a correction",
+  about: "undo the last command, or the given entry, by recording corrections",
+  notes: `
+Each undo goes one command further back, and reverses all of it: every payment of settle-up --record, every row of an
+import, or a change of members or names. To redo an entry, pass the number of its reversal in \`evenly log\`.`,
   operands: { entry: { ...entry, isOptional: true } },
   flags: writing,
   run: async (given, world: World) =>

@@ -194,6 +194,8 @@ export type WriteResult = {
   /** In sentences, one a line. */
   readonly text: string;
   readonly entries: readonly Entry[];
+  /** Likely mistakes that do not prevent the write, such as a change to the balance of a member who has left. */
+  readonly warnings: readonly string[];
   /** What was typed, and whose name was taken for it. */
   readonly guesses: readonly { readonly typed: string; readonly name: string }[];
 };

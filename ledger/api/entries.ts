@@ -17,10 +17,11 @@ import type {
   WriteResult,
 } from "../types.ts";
 import { addExpense, addForgiveness, addPayment } from "../verbs/add.ts";
-import { deleteEntry, undoEntry } from "../verbs/correct.ts";
+import { deleteEntry } from "../verbs/delete.ts";
 import { editEntry } from "../verbs/edit.ts";
 import { addPeople as addPeopleTo, leave as leaveIn, rename as renameIn } from "../verbs/people.ts";
 import { settleGroup } from "../verbs/settle.ts";
+import { undoCommandOrEntry } from "../verbs/undo.ts";
 import { explainBalance, readLog } from "../verbs/why.ts";
 import { on } from "./result.ts";
 
@@ -133,13 +134,13 @@ export function remove(
   return on(ledger, (database) => deleteEntry(database, selector, options));
 }
 
-/** Writes the correction after which the last entry, or the one that is named, is undone. */
+/** Undoes the last call that is still in effect, or only the given entry. Each call goes further back. */
 export function undo(
   ledger: Ledger,
   selector: EntrySelector,
   options: WriteOptions,
 ): Promise<Result<WriteResult>> {
-  return on(ledger, (database) => undoEntry(database, selector, options));
+  return on(ledger, (database) => undoCommandOrEntry(database, selector, options));
 }
 
 /** Returns the entries, the newest first, with the numbers by which entries can be corrected. */

@@ -29,6 +29,12 @@ export function deliverReport(world: World, report: Report, options: OutputOptio
   world.out(options.format === "json" ? report.json : report.text);
 }
 
+/** Writes text to a file, or to standard output if no path is given. */
+export function printOrWrite(world: World, text: string, path: string | undefined): void {
+  if (path === undefined) world.out(text);
+  else world.write([{ path, text }]);
+}
+
 /** Returns the text of the book, if one was asked for. */
 export async function bookIfAsked(
   database: Database,

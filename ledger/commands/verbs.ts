@@ -9,11 +9,12 @@ import type {
   PayInput,
 } from "../types.ts";
 import { addExpense, addForgiveness, addPayment } from "../verbs/add.ts";
-import { deleteEntry, undoEntry } from "../verbs/correct.ts";
+import { deleteEntry } from "../verbs/delete.ts";
 import { editEntry } from "../verbs/edit.ts";
 import { joined } from "../verbs/find-name.ts";
 import { knownGroups, presentIn } from "../verbs/groups.ts";
 import { addPeople, leave, rename } from "../verbs/people.ts";
+import { undoCommandOrEntry } from "../verbs/undo.ts";
 import { localDay } from "./local-day.ts";
 import { withLedger } from "./open-ledger.ts";
 import type { LocationFlags } from "./open-place.ts";
@@ -106,7 +107,7 @@ export function deleteCommand(
 /** `evenly undo [ENTRY]` */
 export function undoCommand(world: World, given: WritingOptions & EntrySelector): Promise<number> {
   return writeDown(world, given, {
-    work: (database, writing) => undoEntry(database, given, writing),
+    work: (database, writing) => undoCommandOrEntry(database, given, writing),
   });
 }
 
@@ -139,7 +140,7 @@ export async function groupListCommand(world: World, given: LocationFlags): Prom
     database.transaction("snapshot", knownGroups),
   );
   const lines = groups.map((group) => {
-    const gone = group.members.filter(({ left }) => left !== undefined);
+    const gone = group.members.filter(({ left, isRemoved }) => left !== undefined && !isRemoved);
     const left = gone.map(({ name, left: day }) => `; ${name} left on ${day}`).join("");
     return `${group.name}: ${joined(presentIn(group).map(({ name }) => name))}${left}\n`;
   });

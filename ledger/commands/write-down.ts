@@ -64,7 +64,7 @@ function placeFor(world: World, { database, data }: LocationFlags, use: Use): Lo
 
 async function agrees(world: World, planned: WriteResult): Promise<boolean> {
   say(world, planned);
-  const isSure = planned.guesses.length === 0;
+  const isSure = planned.guesses.length === 0 && planned.warnings.length === 0;
   const answer = await world.person?.ask(isSure ? "Write this? [Y/n] " : "Write this? [y/N] ");
   if (answer === undefined) {
     throw new CannotRun(
@@ -75,7 +75,8 @@ async function agrees(world: World, planned: WriteResult): Promise<boolean> {
   return word === "" ? isSure : "yes".startsWith(word) || word === "はい";
 }
 
-function say(world: World, { text, guesses }: WriteResult): void {
+function say(world: World, { text, guesses, warnings }: WriteResult): void {
   const taken = guesses.map(({ typed, name }) => `“${typed}” is interpreted as ${name}\n`);
   world.out(`${taken.join("")}${text}\n`);
+  for (const warning of warnings) world.error(`warning: ${warning}\n`);
 }

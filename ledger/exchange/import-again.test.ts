@@ -38,6 +38,7 @@ const rows = [
   "2026-10-03,Settle all balances,Payment,43.00,EUR,-43.00,33.00,10.00",
   "2026-10-04,Ramen,Dining out,1000.00,JPY,-333.33,-333.33,666.66",
 ];
+const rounded = "1 row has fractions of 1 JPY, which were rounded\n";
 const november = "2026-11-02,Bread,Groceries,3.00,EUR,2.00,-1.00,-1.00";
 const file = (...lines: readonly string[]) => `${[heading, ...lines].join("\n")}\n`;
 const importing = ["import", "a.csv", "--data", "flat", "--group", "Flat"];
@@ -46,13 +47,13 @@ describe("a file that is imported again", () => {
   test("brings what is new, whatever a spreadsheet made of it", async () => {
     const evenly = await onOneLedger();
     const first = await evenly(importing, { "a.csv": file(...rows) });
-    expect(first).toBe("Flat: 6 new entries, 0 already imported\nFlat is a new group\n");
+    expect(first).toBe(`Flat: 6 new entries, 0 already imported\nFlat is a new group\n${rounded}`);
     const balances = await evenly(["balances", "--data", "flat"]);
     const saved = [heading, ...rows.toReversed(), november]
       .map((line) => line.replaceAll(/^(\d{4})-(\d\d)-(\d\d)/g, "$3.$2.$1").replaceAll(".00", ""))
       .join("\r\n");
     const again = await evenly(importing, { "a.csv": saved.replace("Ann Rao", "ann  rao") });
-    expect(again).toBe("Flat: 1 new entry, 6 already imported\n");
+    expect(again).toBe(`Flat: 1 new entry, 6 already imported\n${rounded}`);
     expect(await evenly(importing, { "a.csv": file(...rows, november) })).toMatch(/^Flat: 0 new/);
     const after = await evenly(["balances", "--data", "flat"]);
     expect(balances).toMatch(/Ann Rao +40\.00 EUR/);
@@ -81,22 +82,6 @@ describe("a file that is imported again", () => {
     ).toMatch(/^2 .*pass --own/);
   });
 
-  test("says what was changed there, and takes it back when asked", async () => {
-    const evenly = await onOneLedger();
-    await evenly(importing, { "a.csv": file(...rows) });
-    const changed = { "a.csv": file(...rows.slice(1), rows[0]?.replace("120.00", "150.00") ?? "") };
-    expect(await evenly(importing, changed)).toBe(
-      `Flat: 1 new entry, 5 already imported
-no longer in the file: 2026-10-01 Dinner, with wine, 120.00 EUR (still counted; pass --drop-missing to reverse it)
-`,
-    );
-    expect(await evenly([...importing, "--drop-missing"], changed)).toContain("(reversed)");
-    expect(await evenly([...importing, "--drop-missing"], changed)).toBe(
-      "Flat: 0 new entries, 6 already imported\n",
-    );
-    expect(await evenly(["balances", "--data", "flat"])).toMatch(/Ann Rao +40\.00 EUR/);
-  });
-
   test("asks who somebody is, by name", async () => {
     const evenly = await onOneLedger();
     await evenly(importing, { "a.csv": file(...rows) });
@@ -105,7 +90,7 @@ no longer in the file: 2026-10-01 Dinner, with wine, 120.00 EUR (still counted; 
       '"Ann R." may be Ann Rao, a member of Flat: pass --as "Ann R.=Ann Rao", or --as "Ann R.=Ann R." to add a new member',
     );
     expect(await evenly([...importing, "--as", "Ann R.=Ann Rao"], short)).toBe(
-      "Flat: 0 new entries, 6 already imported\n",
+      `Flat: 0 new entries, 6 already imported\n${rounded}`,
     );
     expect(await evenly([...importing, "--as", "Dan=Ann Rao"], short)).toContain(
       '--as refers to "Dan", who is not in the file',
@@ -123,7 +108,9 @@ test.each(splitwiseExports)("%s: twice is once", async (_name, text, lines) => {
   );
   const balances = await evenly(["balances", "--data", "flat"]);
   const again = await evenly(importing, { "a.csv": text });
-  expect(again).toBe(`Flat: 0 new entries, ${lines.length} already imported\n`);
+  expect(again.replace(rounded, "")).toBe(
+    `Flat: 0 new entries, ${lines.length} already imported\n`,
+  );
   expect(await evenly(["balances", "--data", "flat"])).toBe(balances);
 });
 
@@ -143,8 +130,8 @@ describe("the lines of the documents", () => {
       said.push(await evenly(line.split(" "), files));
     }
     expect(said).toEqual([
-      "Flat: 6 new entries, 0 already imported\nFlat is a new group\n",
-      "Flat: 1 new entry, 6 already imported\n",
+      `Flat: 6 new entries, 0 already imported\nFlat is a new group\n${rounded}`,
+      `Flat: 1 new entry, 6 already imported\n${rounded}`,
     ]);
   });
 });

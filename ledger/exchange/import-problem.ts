@@ -25,6 +25,17 @@ export type RowProblem = { readonly row: number } & (
     }
   /** The payers column contradicts the amounts. */
   | { readonly code: "payers"; readonly text: string }
+  /** One row of an exchange is missing, or the two do not mirror each other. */
+  | { readonly code: "exchange_side" }
+  /** The shares in a Spliit export do not add up to the cost. */
+  | {
+      readonly code: "spliit_shares";
+      readonly sum: string;
+      readonly total: string;
+      readonly currency: string;
+    }
+  /** A Spliit export does not identify a payer who has no share. */
+  | { readonly code: "spliit_payer"; readonly candidates: readonly string[] }
   /** The row lacks category and cost like a totals row, but does not match the totals. */
   | { readonly code: "total_unclear" }
   /** The row could be a payment or an expense, and its category is in an unknown language. */

@@ -3,13 +3,17 @@ import { exponentOf } from "../money/currency.ts";
 import type { Outcome } from "../outcome.ts";
 import { done, refused } from "../outcome.ts";
 import type { RowProblem } from "./import-problem.ts";
-import type { Entry, Line, Part } from "./splitwise-entry.ts";
+import type { Entry, Line, Part, Transfer } from "./splitwise-entry.ts";
 import { scaled, sumOf, transfersOf } from "./splitwise-entry.ts";
 import { plainWord } from "./splitwise-words.ts";
 
-// The column that our tables add to Splitwise's layout. Net amounts alone do not show the payer's share.
+// The columns that our tables add to Splitwise's layout.
 
+/** Net amounts alone do not show the payer's share. */
 export const payersHeading = "Paid by";
+
+/** The last column, so that the members' columns keep the positions that they had without it. */
+export const idHeading = "Entry ID";
 
 /** The category of each kind of entry. */
 export const categories = {
@@ -34,17 +38,17 @@ export function exchangeText(amount: string, worth: string): string {
   return `${amount} for ${worth}`;
 }
 
-/** Reads a row of a table that evenly exported. */
+/** Reads a row of a table that evenly exported, except an exchange. */
 export function ownEntryOf(
   line: Line,
   people: readonly string[],
 ): Outcome<Entry | undefined, RowProblem> {
-  const { row, day, description: title, currency, category, digits, exponent, net } = line;
+  const { row, id, day, description: title, currency, category, digits, exponent, net } = line;
   const sum = sumOf(net);
   if (sum !== 0n) {
     return refused({ row, code: "not_zero", sum: decimalText(sum, digits), currency });
   }
-  const head = { row, day, title, currency };
+  const head = { row, id, day, title, currency };
   const kind = plainWord(category);
   if (kind === plainWord(categories.payment)) {
     return done({ ...head, kind: "payment", transfers: transfersOf(line) });
@@ -52,7 +56,6 @@ export function ownEntryOf(
   if (kind === plainWord(categories.forgiven)) {
     return done({ ...head, kind: "forgiven", transfers: transfersOf(line) });
   }
-  if (kind === plainWord(categories.exchange)) return exchangeOf(line);
   const unit = 10n ** (digits - exponent);
   const { cost } = line;
   if (cost === undefined) return refused({ row, code: "amount", text: "" });
@@ -63,6 +66,10 @@ export function ownEntryOf(
     person,
     amount: amountOf(paid, person) - amountOf(net, person),
   }));
+  const fraction = [...paid, ...used].find(({ amount }) => amount % unit !== 0n);
+  if (fraction !== undefined) {
+    return refused({ row, code: "amount", text: decimalText(fraction.amount, digits) });
+  }
   const whole = (parts: readonly Part[]) =>
     parts
       .filter(({ amount }) => amount !== 0n)
@@ -109,13 +116,51 @@ function payersOf(text: string, { people, cost, digits }: Payers): readonly Part
   return from(0).find((parts) => sumOf(parts) === cost);
 }
 
-function exchangeOf(line: Line): Outcome<Entry, RowProblem> {
+export function isExchange({ category }: Line): boolean {
+  return plainWord(category) === plainWord(categories.exchange);
+}
+
+/** Reads the exchanges of a table. Each has two rows with the same id, one for each currency. */
+export function exchangesOf(lines: readonly Line[]): readonly Outcome<Entry, RowProblem>[] {
+  const outcomes: Outcome<Entry, RowProblem>[] = [];
+  const unpaired: Line[] = [];
+  for (const line of lines) {
+    const at = unpaired.findIndex((other) => isOtherSide(other, line));
+    const [first] = at === -1 ? [] : unpaired.splice(at, 1);
+    if (first === undefined) unpaired.push(line);
+    else outcomes.push(exchangeOf(first, line));
+  }
+  return [...outcomes, ...unpaired.map(olderExchangeOf)];
+}
+
+function isOtherSide(one: Line, other: Line): boolean {
+  if (one.currency === other.currency || one.id !== other.id) return false;
+  return one.id !== undefined || (one.day === other.day && one.description === other.description);
+}
+
+function exchangeOf(first: Line, second: Line): Outcome<Entry, RowProblem> {
+  const { row, id, day, description: title, currency } = first;
+  const [there, back] = [onlyTransferOf(first), onlyTransferOf(second)];
+  if (there === undefined || back?.from !== there.to || back.to !== there.from) {
+    return refused({ row, code: "exchange_side" });
+  }
+  const received = { into: second.currency, worth: back.amount };
+  return done({ row, id, day, title, currency, kind: "exchange", ...there, ...received });
+}
+
+/** Tables of release 0.2.0 have no ids, and one row per exchange with the other side in its title. */
+function olderExchangeOf(line: Line): Outcome<Entry, RowProblem> {
   const { row, day, description: title, currency } = line;
-  const [transfer] = transfersOf(line);
+  const transfer = onlyTransferOf(line);
   const [, number = "", into = ""] = / for (\d+(?:\.\d+)?) ([A-Z]{3})$/.exec(title) ?? [];
   const exponent = exponentOf(into);
   const worth = exponent === undefined ? undefined : scaled(number, exponent);
-  if (transfer === undefined || worth === undefined)
-    return refused({ row, code: "amount", text: title });
+  if (transfer === undefined || worth === undefined || into === currency || line.id !== undefined) {
+    return refused({ row, code: "exchange_side" });
+  }
   return done({ row, day, title, currency, kind: "exchange", ...transfer, into, worth });
+}
+
+function onlyTransferOf(line: Line): Transfer | undefined {
+  return line.net.length === 2 && sumOf(line.net) === 0n ? transfersOf(line)[0] : undefined;
 }

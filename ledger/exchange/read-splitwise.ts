@@ -6,15 +6,16 @@ import { plainNumber, pointOf } from "@receipts/formats/tables/plain-number.ts";
 import { exponentOf } from "../money/currency.ts";
 import type { Outcome } from "../outcome.ts";
 import { done, refused } from "../outcome.ts";
-import { unguarded } from "./csv.ts";
 import type { ImportProblem, RowProblem } from "./import-problem.ts";
-import { ownEntryOf } from "./own-entry.ts";
+import { exchangesOf, isExchange, ownEntryOf } from "./own-entry.ts";
+import { withNetAmounts } from "./spliit-entry.ts";
 import type { Entry, Line, Part } from "./splitwise-entry.ts";
 import { entryOf, scaled } from "./splitwise-entry.ts";
 import type { Layout } from "./splitwise-layout.ts";
-import { findLayout } from "./splitwise-layout.ts";
+import { cellText, findLayout } from "./splitwise-layout.ts";
 import { paymentCategories } from "./splitwise-payments.ts";
 import { plainWord, totalWords } from "./splitwise-words.ts";
+import { type Sums, sumsOf } from "./sums.ts";
 
 /** The user's answers to ambiguities in a file. */
 export type Hints = {
@@ -26,16 +27,19 @@ export type Hints = {
 
 /** A parsed export: its people and entries. */
 export type Export = {
+  /** `table` for a table that evenly exported, and `app` for Splitwise and Spliit. */
+  readonly source: "table" | "app";
   readonly people: readonly string[];
   /** The day of the first row, whatever it says. */
   readonly firstDay: string | undefined;
   readonly entries: readonly Entry[];
+  readonly sums: readonly Sums[];
 };
 
 /**
  * Reads the CSV that Splitwise exports for a group or a friend, in any language and as a spreadsheet saves it
  * again. A row has the cost and, for each person, what they gave minus what they used. Rows that cannot be taken
- * refuse the file, and all of them are named.
+ * refuse the file, and all of them are named. Spliit's exports and evenly's tables are variants of this layout.
  */
 export function readSplitwise(text: string, hints: Hints = {}): Outcome<Export, ImportProblem> {
   const found = findLayout(text);
@@ -49,7 +53,8 @@ export function readSplitwise(text: string, hints: Hints = {}): Outcome<Export, 
   if (!entries.ok) return refused({ code: "rows", rows: entries.problem });
   const firstDay = days.map((day) => plainDay(day, reading.hints.dates)).find((day) => day);
   const people = layout.people.map(({ name }) => name);
-  return done({ people, firstDay, entries: entries.value });
+  const source = layout.payers === undefined || layout.spliit !== undefined ? "app" : "table";
+  return done({ source, people, firstDay, ...entries.value });
 }
 
 function dayOrders(days: readonly string[]): ImportProblem {
@@ -58,7 +63,7 @@ function dayOrders(days: readonly string[]): ImportProblem {
 }
 
 type Reading = { readonly layout: Layout; readonly hints: Hints };
-type Rows = Outcome<readonly Entry[], readonly RowProblem[]>;
+type Rows = Outcome<Pick<Export, "entries" | "sums">, readonly RowProblem[]>;
 
 /** Parses the rows. If the decimal separator is ambiguous, the sums decide: misread rows rarely cancel out. */
 function readRows(reading: Reading): Rows {
@@ -73,7 +78,7 @@ function readRows(reading: Reading): Rows {
   }
   const read = ([".", ","] as const).map((each) => rowsWith(each, reading));
   const taken = read.filter((rows) => rows.ok);
-  if (taken.length < 2) return taken[0] ?? read[0] ?? done([]);
+  if (taken.length < 2) return taken[0] ?? read[0] ?? done({ entries: [], sums: [] });
   return refused(
     table.rows.flatMap(({ row, cells }) => {
       const text = places.map((place) => cells[place] ?? "").find(unclear);
@@ -82,34 +87,74 @@ function readRows(reading: Reading): Rows {
   );
 }
 
-function rowsWith(point: Point, { layout, hints }: Reading): Rows {
+function rowsWith(point: Point, reading: Reading): Rows {
+  const { layout } = reading;
+  const { lines, totals, problems } = linesWith(point, reading);
+  const outcomes = entriesOf(lines, reading);
+  const refusals = [...problems, ...outcomes.flatMap((each) => (each.ok ? [] : [each.problem]))];
+  if (refusals.length > 0) return refused(refusals.sort((a, b) => a.row - b.row));
+  const entries = outcomes.flatMap((each) => (each.ok ? (each.value ?? []) : []));
+  const sums = sumsOf(lines, totals, layout.people.length);
+  return done({ entries: entries.sort((a, b) => a.row - b.row), sums });
+}
+
+/** Parses the cells of each row, and separates the rows of totals from the others. */
+function linesWith(point: Point, { layout, hints }: Reading) {
   const problems: RowProblem[] = [];
   const lines: Line[] = [];
+  const totals: Line[] = [];
   const sums = new Map<string, bigint>();
-  const people = layout.people.map(({ name }) => name);
   for (const row of layout.table.rows) {
-    if (totalWords.has(plainWord(row.cells[layout.at.description] ?? ""))) continue;
-    const line = readLine(row, { layout, dates: hints.dates, point });
-    if (!line.ok) problems.push(line.problem);
-    else if (!hasNoWords(line.value)) {
-      lines.push(line.value);
-      addTo(sums, line.value);
-    } else if (!isTotal(line.value, sums)) {
-      problems.push({ row: row.row, code: "total_unclear" });
-    }
+    const isNamedTotal = isCalledTotal(row, layout);
+    const line = readLine(row, { layout, dates: hints.dates, point, isDated: !isNamedTotal });
+    const net = line.ok ? netLine(line.value, row, layout) : line;
+    if (!net.ok) problems.push(net.problem);
+    else if (!isNamedTotal && !hasNoWords(net.value)) {
+      lines.push(net.value);
+      addTo(sums, net.value);
+    } else if (isNamedTotal || isTotal(net.value, sums)) totals.push(net.value);
+    else problems.push({ row: row.row, code: "total_unclear" });
   }
+  return { lines, totals, problems };
+}
+
+/** An expense may have the title of a total, but then it has a category and a cost. */
+function isCalledTotal({ cells }: TableRow, { at }: Layout): boolean {
+  const text = (place: number) => plainWord(cells[place] ?? "");
+  return totalWords.has(text(at.description)) && (text(at.cost) === "" || text(at.category) === "");
+}
+
+function netLine(line: Line, { cells }: TableRow, layout: Layout): Outcome<Line, RowProblem> {
+  const { spliit } = layout;
+  if (spliit === undefined || hasNoWords(line)) return done(line);
+  const people = layout.people.map(({ name }) => name);
+  return withNetAmounts(line, { people, isEven: plainWord(cells[spliit.mode] ?? "") === "evenly" });
+}
+
+function entriesOf(
+  lines: readonly Line[],
+  { layout, hints }: Reading,
+): readonly Outcome<Entry | undefined, RowProblem>[] {
+  const { spliit, table } = layout;
+  if (spliit !== undefined) {
+    const marked = table.rows.filter(
+      ({ cells }) => plainWord(cells[spliit.isPayment] ?? "") === "yes",
+    );
+    const payments = new Set(marked.map(({ row }) => row));
+    return lines.map((line) => entryOf(line, payments.has(line.row)));
+  }
+  const people = layout.people.map(({ name }) => name);
   const payments = paymentCategories(lines, layout, hints.payments);
-  const entries = lines.flatMap((line) => {
-    const isPayment = payments.has(line);
-    if (isPayment === undefined && line.paidBy === "") {
-      problems.push({ row: line.row, code: "payment_unclear", category: line.category });
-      return [];
-    }
-    const entry = line.paidBy === "" ? entryOf(line, isPayment === true) : ownEntryOf(line, people);
-    if (!entry.ok) problems.push(entry.problem);
-    return entry.ok && entry.value !== undefined ? [entry.value] : [];
-  });
-  return problems.length === 0 ? done(entries) : refused(problems.sort((a, b) => a.row - b.row));
+  const isOwnExchange = (line: Line) => line.paidBy !== "" && isExchange(line);
+  const others = lines
+    .filter((line) => !isOwnExchange(line))
+    .map((line): Outcome<Entry | undefined, RowProblem> => {
+      if (line.paidBy !== "") return ownEntryOf(line, people);
+      const isPayment = payments.has(line);
+      if (isPayment !== undefined) return entryOf(line, isPayment);
+      return refused({ row: line.row, code: "payment_unclear", category: line.category });
+    });
+  return [...others, ...exchangesOf(lines.filter(isOwnExchange))];
 }
 
 /** Rows of totals have neither a category nor a cost. */
@@ -133,19 +178,24 @@ function addTo(sums: Map<string, bigint>, { currency, net }: Line): void {
   }
 }
 
+type LineReading = {
+  readonly layout: Layout;
+  readonly dates: DayOrder | undefined;
+  readonly point: Point;
+  /** The date of a total is not used. */
+  readonly isDated: boolean;
+};
+
 function readLine(
   { row, cells }: TableRow,
-  {
-    layout: { table, at, people, payers },
-    dates,
-    point,
-  }: Pick<Reading, "layout"> & { readonly dates: DayOrder | undefined; readonly point: Point },
+  { layout, dates, point, isDated }: LineReading,
 ): Outcome<Line, RowProblem> {
+  const { table, at, people, payers, id } = layout;
   const expected = table.heading.length;
   if (cells.length !== expected)
     return refused({ row, code: "cells", found: cells.length, expected });
   const text = (place: number) => (cells[place] ?? "").trim();
-  const day = plainDay(text(at.date), dates);
+  const day = isDated ? plainDay(text(at.date), dates) : "";
   if (day === undefined) {
     const code = isUnclearDay(text(at.date)) ? "date_unclear" : "date";
     return refused({ row, code, text: text(at.date) });
@@ -154,10 +204,7 @@ function readLine(
   const exponent = exponentOf(currency);
   if (exponent === undefined) return refused({ row, code: "currency", text: text(at.currency) });
   const digits = exponent > 2n ? exponent : 2n;
-  const amountAt = (place: number) => {
-    const plain = text(place) === "" ? "0" : plainNumber(text(place), point);
-    return plain === undefined ? undefined : scaled(plain, digits);
-  };
+  const amountAt = (place: number) => scaled(text(place) || "0", digits, point);
   const net: Part[] = [];
   for (const place of [at.cost, ...people.map((person) => person.at)]) {
     const amount = amountAt(place);
@@ -166,13 +213,14 @@ function readLine(
     if (person !== -1 && amount !== 0n) net.push({ person, amount });
   }
   const cost = text(at.cost) === "" ? undefined : amountAt(at.cost);
-  const words = (place: number) => (payers === undefined ? text(place) : unguarded(text(place)));
+  const words = (place: number | undefined) => cellText(text(place ?? -1), layout);
   return done({
     row,
     day,
     description: words(at.description),
     category: text(at.category),
-    paidBy: payers === undefined ? "" : words(payers),
+    paidBy: words(payers),
+    id: words(id).toLowerCase() || undefined,
     currency,
     exponent,
     digits,

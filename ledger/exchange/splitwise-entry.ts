@@ -1,4 +1,6 @@
 import { decimalText, isMinor } from "@receipts/formats/ledger/minor.ts";
+import type { Point } from "@receipts/formats/tables/plain-number.ts";
+import { scaledNumber } from "@receipts/formats/tables/scaled-number.ts";
 import { apportion } from "../money/apportion.ts";
 import { endedBefore } from "../money/currency.ts";
 import type { Outcome } from "../outcome.ts";
@@ -13,6 +15,10 @@ export type Line = {
   readonly category: string;
   /** The payers column of evenly's tables; empty for other tables. */
   readonly paidBy: string;
+  /** The id column of evenly's tables. */
+  readonly id: string | undefined;
+  /** The only payer, if the format identifies one. */
+  readonly payer?: number;
   readonly currency: string;
   /** How many decimals the currency has. */
   readonly exponent: bigint;
@@ -30,6 +36,8 @@ export type Part = { readonly person: number; readonly amount: bigint };
 /** What a row says, in minor units. */
 export type Entry = {
   readonly row: number;
+  /** The entry's id in the ledger that exported it. */
+  readonly id?: string | undefined;
   readonly day: string;
   readonly title: string;
   readonly currency: string;
@@ -58,8 +66,12 @@ export function entryOf(line: Line, isPayment: boolean): Outcome<Entry | undefin
   }
   if (net.length === 0 && (line.cost ?? 0n) === 0n) return done(undefined);
   const title = line.description === "" ? line.category : line.description;
-  const head = { row, day, title, currency };
-  if (!isPayment || net.length === 0) return expenseOf(line, head);
+  const head = { row, id: line.id, day, title, currency };
+  if (!isPayment || net.length === 0) {
+    return (line.cost ?? 0n) < 0n || isReimbursement(line)
+      ? refundOf(line, head)
+      : expenseOf(line, head);
+  }
   const transfers = transfersOf(line);
   return done(transfers.length === 0 ? undefined : { ...head, kind: "payment", transfers });
 }
@@ -91,11 +103,42 @@ function smaller(a: bigint, b: bigint): bigint {
   return [a, b].sort((left, right) => (left < right ? -1 : 1))[0] ?? a;
 }
 
+/**
+ * Recognises Splitwise's reimbursement, which has a positive cost: one person received it, and each of the others
+ * is owed an equal share. Several payers of an equally split expense cannot produce these amounts.
+ */
+function isReimbursement({ cost, net, payer }: Line): boolean {
+  const owed = net.filter(({ amount }) => amount > 0n);
+  if (cost === undefined || payer !== undefined) return false;
+  if (owed.length < 2 || owed.length !== net.length - 1) return false;
+  const count = BigInt(net.length);
+  return owed.every(({ amount }) => amount * count > cost - count && amount * count < cost + count);
+}
+
+type Head = Pick<Entry, "row" | "day" | "title" | "currency">;
+type ExpenseEntry = Extract<Entry, { readonly kind: "expense" }>;
+
+/** Builds a refund: the expense with the opposite amounts, negated. */
+function refundOf(line: Line, head: Head): Outcome<Entry, RowProblem> {
+  const negated = (parts: readonly Part[]) =>
+    parts.map(({ person, amount }) => ({ person, amount: -amount }));
+  const { cost = 0n, net } = line;
+  const expense = expenseOf({ ...line, cost: cost < 0n ? -cost : cost, net: negated(net) }, head);
+  if (!expense.ok) return expense;
+  const { value } = expense;
+  return done({
+    ...value,
+    cost: -value.cost,
+    paid: negated(value.paid),
+    used: negated(value.used),
+  });
+}
+
 /** Builds an expense. The cost that net amounts do not explain is paid and used by the largest payer. */
 function expenseOf(
   { row, day, currency, exponent, digits, net, ...line }: Line,
-  head: Pick<Entry, "row" | "day" | "title" | "currency">,
-): Outcome<Entry, RowProblem> {
+  head: Head,
+): Outcome<ExpenseEntry, RowProblem> {
   const ended = endedBefore(day, currency);
   if (ended !== undefined) return refused({ row, code: "former_currency", currency, ended });
   const lent = sumOf(net.filter(({ amount }) => amount > 0n));
@@ -114,7 +157,8 @@ function expenseOf(
   if (line.cost !== undefined && cost % unit !== 0n) {
     return refused({ row, code: "amount", text: decimalText(cost, digits).replace(/0+$/, "") });
   }
-  const largest = [...net].sort((a, b) => (a.amount > b.amount ? -1 : 1))[0]?.person ?? 0;
+  const largest =
+    line.payer ?? [...net].sort((a, b) => (a.amount > b.amount ? -1 : 1))[0]?.person ?? 0;
   const withRest = (parts: readonly Part[]) => {
     const sums = new Map(parts.map(({ person, amount }) => [person, amount]));
     sums.set(largest, (sums.get(largest) ?? 0n) + cost - lent);
@@ -162,11 +206,8 @@ export function sumOf(parts: readonly Part[]): bigint {
   return parts.reduce((sum, { amount }) => sum + amount, 0n);
 }
 
-/** Scales a decimal to an integer. Returns undefined if it has too many decimals or is out of range. */
-export function scaled(plain: string, digits: bigint): bigint | undefined {
-  const [whole = "", fraction = ""] = plain.split(".");
-  const kept = fraction.replace(/0+$/, "");
-  if (BigInt(kept.length) > digits) return undefined;
-  const value = BigInt(`${whole}${kept}`) * 10n ** (digits - BigInt(kept.length));
-  return isMinor(value) ? value : undefined;
+/** Reads an amount with `digits` decimals. Returns undefined if it is malformed, too precise or out of range. */
+export function scaled(text: string, digits: bigint, point: Point = "."): bigint | undefined {
+  const read = scaledNumber(text, { scale: Number(digits), point });
+  return read.ok && isMinor(read.units) ? read.units : undefined;
 }

@@ -6,7 +6,7 @@ import { exponentOf } from "../money/currency.ts";
 import type { Outcome } from "../outcome.ts";
 import { done, refused } from "../outcome.ts";
 import { unguarded } from "./csv.ts";
-import { payersHeading } from "./own-entry.ts";
+import { idHeading, payersHeading } from "./own-entry.ts";
 import type { Column } from "./splitwise-words.ts";
 import { columns, headings, plainWord } from "./splitwise-words.ts";
 
@@ -17,6 +17,10 @@ export type Layout = {
   readonly people: readonly { readonly name: string; readonly at: number }[];
   /** The position of the payers column in evenly's tables. */
   readonly payers: number | undefined;
+  /** The position of the id column in evenly's tables. */
+  readonly id: number | undefined;
+  /** The positions of the columns that only Spliit has. */
+  readonly spliit: { readonly isPayment: number; readonly mode: number } | undefined;
   /** Whether the words of the headings are known, and not only their places. */
   readonly isInKnownLanguage: boolean;
 };
@@ -31,21 +35,45 @@ export function findLayout(text: string): Outcome<Layout, TableProblem> {
   const { heading, row } = table;
   const byName = placesByName(heading);
   const at = byName ?? byPlace;
-  const payers = heading.map(plainWord).indexOf(plainWord(payersHeading));
-  const taken = new Set([...Object.values(at), payers]);
+  const words = heading.map(plainWord);
+  const payers = words.indexOf(plainWord(payersHeading));
+  const id = payers === -1 ? -1 : words.lastIndexOf(plainWord(idHeading));
+  const [isPayment = -1, mode = -1, ...converted] = spliitHeadings.map((it) => words.indexOf(it));
+  const spliit = isPayment === -1 || mode === -1 ? undefined : { isPayment, mode };
+  const others = spliit === undefined ? [] : [isPayment, mode, ...converted];
+  const taken = new Set([...Object.values(at), payers, id, ...others]);
   const people = heading
     .map((name, index) => ({ name, at: index }))
     .filter((person) => !taken.has(person.at) && isOfAPerson(person.at, table));
   if (people.length < 2) return refused({ code: "heading", row, found: heading });
+  const formats = { payers: payers === -1 ? undefined : payers, spliit };
   return done({
     table,
     at,
-    people:
-      payers === -1 ? people : people.map((each) => ({ ...each, name: unguarded(each.name) })),
-    payers: payers === -1 ? undefined : payers,
+    people: people.map((each) => ({ ...each, name: cellText(each.name, formats) })),
+    id: id === -1 ? undefined : id,
+    ...formats,
     isInKnownLanguage: byName !== undefined,
   });
 }
+
+/** Removes the apostrophe with which evenly and Spliit keep a spreadsheet from reading text as a formula. */
+export function cellText(
+  cell: string,
+  { payers, spliit }: Pick<Layout, "payers" | "spliit">,
+): string {
+  if (spliit !== undefined) return cell.replace(/^'(?=[=+\-@])/, "");
+  return payers === undefined ? cell : unguarded(cell);
+}
+
+/** Spliit's own columns. The last three are absent from older exports. */
+const spliitHeadings = [
+  "is reimbursement",
+  "split mode",
+  "original cost",
+  "original currency",
+  "conversion rate",
+];
 
 const byPlace = { date: 0, description: 1, category: 2, cost: 3, currency: 4 } as const;
 

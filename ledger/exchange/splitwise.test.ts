@@ -33,6 +33,86 @@ function told(octets: Uint8Array | string, hints: Hints & { readonly encoding?: 
   });
 }
 
+describe("exports of Spliit", () => {
+  const heading =
+    '"Date","Description","Category","Currency","Cost","Original cost","Original currency","Conversion rate","Is Reimbursement","Split mode","Ann ","Bea","Carl"';
+  const row = (cost: string, cells: string, kind = '"No","Evenly"') =>
+    `${heading}\n"2026-10-01","'=Fuel","Gas/Fuel","EUR","${cost}","99.00","USD","0.91",${kind},${cells}`;
+  const uneven = '"No","Unevenly – By shares"';
+
+  test.each([
+    [
+      "an even split",
+      row("90.00", "30,-30,-30"),
+      "Ann 90.00 EUR for Ann 30.00 EUR, Bea 30.00 EUR, Carl 30.00 EUR",
+    ],
+    [
+      "shares that cancel out",
+      row("90.00", "-15,45,-30", uneven),
+      "Bea 90.00 EUR for Ann 15.00 EUR, Bea 45.00 EUR, Carl 30.00 EUR",
+    ],
+    [
+      "a payer without a share",
+      row("9.00", "-4.5,-4.5,0"),
+      "Carl 9.00 EUR for Ann 4.50 EUR, Bea 4.50 EUR",
+    ],
+    ["a payer alone", row("9.00", "0,9,0"), "Bea 9.00 EUR for Bea 9.00 EUR"],
+    [
+      "income",
+      row("-9.00", "3,-3,3"),
+      "Bea -9.00 EUR for Ann -3.00 EUR, Bea -3.00 EUR, Carl -3.00 EUR",
+    ],
+    [
+      "shares rounded one by one",
+      row("10.00", "3.33,-3.33,-3.33"),
+      "Ann 10.00 EUR for Ann 3.34 EUR, Bea 3.33 EUR, Carl 3.33 EUR",
+    ],
+    [
+      "an even split with stale weights",
+      row("9.00", "6,-3,0"),
+      "Ann 9.00 EUR for Ann 4.50 EUR, Bea 4.50 EUR",
+    ],
+  ])("%s is read from the shares and their signs", (_, text, expected) => {
+    expect(told(text)).toEqual([`2026-10-01 =Fuel: ${expected}`]);
+  });
+
+  test("a reimbursement whose payer is ambiguous is refused until a Paid by column names them", () => {
+    const text = row("30.00", "-30,0,0", '"Yes","Evenly"');
+    expect(told(text)[1]).toBe(
+      'a.csv: row 2: this Spliit export does not say who paid: add a column "Paid by" and enter Bea or Carl in this row',
+    );
+    expect(told(`${text.replace("\n", ",Paid by\n")},carl`)).toEqual([
+      "2026-10-01 Carl paid Ann 30.00 EUR",
+    ]);
+  });
+
+  test.each([
+    [
+      "30,-30,-10",
+      "the shares in this Spliit export add up to 70.00 EUR instead of the cost, 90.00",
+    ],
+    ["30,30,-30", "marks the one payer by the sign"],
+  ])("the cells %s are refused", (cells, message) => {
+    expect(told(row("90.00", cells))[1]).toContain(message);
+  });
+});
+
+describe("exchanges in evenly's tables", () => {
+  const heading = "Date,Description,Category,Cost,Currency,Paid by,Ann,Bea,Entry ID\n";
+  const yen = "2026-10-07,300 JPY for 1.83 EUR,Exchange,300,JPY,Ann,300,-300,";
+  const euros = "2026-10-07,300 JPY for 1.83 EUR,Exchange,1.83,EUR,Bea,-1.83,1.83,";
+
+  test("two rows in any order, or the single row of an older table, are one exchange", () => {
+    expect(told(`${heading}${euros}a\n${yen}a`)).toEqual(["exchange"]);
+    expect(told(`${heading}${yen}\n${euros}`)).toEqual(["exchange"]);
+    expect(told(heading + yen)).toEqual(["exchange"]);
+  });
+
+  test.each([`${yen}a`, euros])("half of an exchange is refused: %s", (row) => {
+    expect(told(heading + row)[1]).toContain("an exchange needs two rows");
+  });
+});
+
 describe("exports of Splitwise", () => {
   test.each(splitwiseExports)("%s", (_name, text, lines) => {
     expect(told(text)).toEqual(lines);
@@ -54,6 +134,12 @@ describe("exports of Splitwise", () => {
     ["2026-10-04,A,,,EUR,5.00,-5.00", "the row has no category and no cost"],
   ])("%s is not guessed", (rows, words) => {
     expect(told(`${heading}${rows}\n`).join("\n")).toContain(words);
+  });
+
+  test("an expense called Total balance is not taken for the total", () => {
+    expect(told(`${heading}2026-10-04,Total balance,General,4,EUR,2,-2`)).toEqual([
+      "2026-10-04 Total balance: Ann 4.00 EUR for Ann 2.00 EUR, Bea 2.00 EUR",
+    ]);
   });
 
   test("what the file leaves open can be said", () => {

@@ -67,13 +67,17 @@ function everything() {
   });
 }
 
+function withoutIds(table: string): string {
+  return table.replaceAll(/,[0-9a-f-]{36}\r/g, "\r");
+}
+
 test("a table has a row for each entry that stands and a column for each person, and comes back whole", async () => {
   const first = await onOneLedger();
   await first("apply e.json", { "e.json": everything() });
   const table = await first("export --to table");
   expect(
-    table.replaceAll("\r\n", "\n"),
-  ).toBe(`Date,Description,Category,Cost,Currency,Paid by,"'-Bea 4.00, jr",Ann,Cal
+    withoutIds(table).replaceAll("\r\n", "\n"),
+  ).toBe(`Date,Description,Category,Cost,Currency,Paid by,"'-Bea 4.00, jr",Ann,Cal,Entry ID
 2026-10-03,"'=SUM(""a, b"")",Expense,10.00,EUR,"'-Bea 4.00, jr 4.00, Ann 6.00",0.67,2.66,-3.33
 2026-10-03,Supper,Expense,-5.00,EUR,Ann,1.67,-3.33,1.66
 2026-10-03,Supper,Expense,1000,JPY,Cal,-333,-334,667
@@ -81,10 +85,12 @@ test("a table has a row for each entry that stands and a column for each person,
 2026-10-05,"'-Bea 4.00, jr paid Ann",Payment,1.00,EUR,"'-Bea 4.00, jr",1.00,-1.00,0.00
 2026-10-06,"'-Bea 4.00, jr was forgiven by Ann",Forgiven,0.60,EUR,"'-Bea 4.00, jr",0.60,-0.60,0.00
 2026-10-07,300 JPY for 174.00 EUR,Exchange,300,JPY,"'-Bea 4.00, jr",300,-300,0
+2026-10-07,300 JPY for 174.00 EUR,Exchange,174.00,EUR,Ann,-174.00,174.00,0.00
 `);
   const second = await onOneLedger();
   await second("import t.csv --group Trip", { "t.csv": table });
-  expect(await second("export --to table")).toBe(table);
+  expect(withoutIds(await second("export --to table"))).toBe(withoutIds(table));
+  expect(table).toContain(`,-3.33,${id("1")}\r\n`);
   const sorted = (text: string) => text.split("\n").sort();
   for (const command of ["balances", "paid"]) {
     expect(sorted(await second(command))).toEqual(sorted(await first(command)));

@@ -2,11 +2,12 @@ import type { BookGroup, BookJournal } from "@receipts/formats/ledger/book.ts";
 import { decimalText } from "@receipts/formats/ledger/minor.ts";
 import { exponentOf } from "../money/currency.ts";
 import { csvFile, guarded } from "./csv.ts";
-import { categories, exchangeText, payersHeading, payersText } from "./own-entry.ts";
+import { categories, exchangeText, idHeading, payersHeading, payersText } from "./own-entry.ts";
 
 /**
  * Writes what stands in a group as a table for people: a row for each expense or payment, and a column for each
- * person with what they gave minus what they used. What was taken back is left out. `evenly import` reads it.
+ * person with what they gave minus what they used. What was taken back is left out. An exchange has a row
+ * for each currency, so that every column adds up to the member's balance. `evenly import` reads the table.
  */
 export function tableExport({ members, journals }: BookGroup): string {
   const undone = new Set(journals.map(({ reverses }) => reverses));
@@ -14,10 +15,13 @@ export function tableExport({ members, journals }: BookGroup): string {
   const rows = journals
     .filter(({ journal, reverses }) => reverses === null && !undone.has(journal))
     .toSorted((a, b) => (a.date < b.date ? -1 : Number(a.date > b.date)))
-    .map((journal) => rowOf(journal, names));
+    .flatMap((journal) => {
+      const currencies = new Set(journal.postings.map(({ currency }) => currency));
+      return [...currencies].map((currency) => rowOf(journal, currency, names));
+    });
   const people = [...names.values()].map(guarded);
   return csvFile([
-    ["Date", "Description", "Category", "Cost", "Currency", payersHeading, ...people],
+    ["Date", "Description", "Category", "Cost", "Currency", payersHeading, ...people, idHeading],
     ...rows,
   ]);
 }
@@ -38,9 +42,12 @@ function byName(a: { readonly name: string }, b: { readonly name: string }): num
   return a.name < b.name ? -1 : Number(a.name > b.name);
 }
 
-function rowOf(journal: BookJournal, names: ReadonlyMap<string, string>): readonly string[] {
-  const { kind, date, postings } = journal;
-  const currency = postings[0]?.currency ?? "";
+function rowOf(
+  journal: BookJournal,
+  currency: string,
+  names: ReadonlyMap<string, string>,
+): readonly string[] {
+  const { kind, key, date, postings } = journal;
   const exponent = exponentOf(currency) ?? 0n;
   const net = new Map<string, bigint>();
   const own = postings.filter((posting) => posting.currency === currency);
@@ -58,6 +65,7 @@ function rowOf(journal: BookJournal, names: ReadonlyMap<string, string>): readon
     currency,
     guarded(payersText(payers, exponent)),
     ...[...names.keys()].map((member) => decimalText(net.get(member) ?? 0n, exponent)),
+    /^\w+:([0-9a-f-]{36})(?::|$)/.exec(key)?.[1] ?? "",
   ];
 }
 

@@ -6,16 +6,20 @@ import { feedWords } from "./feed-words.ts";
 
 /** Describes a book in sentences, in recording order. */
 export function feedOf(book: Book, language: Feed["language"]): Feed {
-  const words = feedWords[language];
   return {
     schema: "evenly.feed/1",
     language,
     groups: book.groups.map((group) => ({
       group: group.group,
       name: group.name,
-      entries: tellings(group.journals).map((journals) => entryOf(group, journals, words)),
+      entries: feedEntriesOf(group, language),
     })),
   };
+}
+
+/** Describes one group's journals in sentences. */
+export function feedEntriesOf(group: BookGroup, language: Feed["language"]): Entry[] {
+  return tellings(group.journals).map((journals) => entryOf(group, journals, feedWords[language]));
 }
 
 type Entry = Feed["groups"][number]["entries"][number];

@@ -1,5 +1,10 @@
+import { decimalText } from "@receipts/formats/ledger/minor.ts";
 import { inMessage } from "@receipts/formats/text/message-text.ts";
+import type { Content } from "../exchange/content.ts";
 import type { ImportProblem, RowProblem } from "../exchange/import-problem.ts";
+import type { Export } from "../exchange/read-splitwise.ts";
+import { addsUp, type Sums } from "../exchange/sums.ts";
+import { exponentOf } from "../money/currency.ts";
 import { amountText } from "./words.ts";
 
 /** Explains why a file was not imported, with one line per invalid row. */
@@ -26,6 +31,48 @@ export function importWords(file: string, problem: ImportProblem): string {
   }
 }
 
+/** Reports the currencies whose fractions were rounded, and the entries that offset the rounding. */
+export function roundingLines({ sums }: Export, offsets: readonly Content[]): readonly string[] {
+  return sums.flatMap(({ currency, fractional: { length } }) => {
+    if (length === 0) return [];
+    const rows = length === 1 ? "1 row has" : `${length} rows have`;
+    const rounded = `${rows} fractions of ${amountText(1n, currency)}, which were rounded`;
+    const offset = offsets.find((each) => each.currency === currency);
+    if (offset === undefined) return [rounded];
+    const entry = `“${offset.title}” (${amountText(offset.cost, currency)})`;
+    return [`${rounded}; added ${entry} to match the file's balances`];
+  });
+}
+
+/** Reports each `Total balance` row that is not the sum of the file's rows. */
+export function totalLines(file: string, { people, sums }: Export): readonly string[] {
+  return sums.flatMap((each) => {
+    const { stated, added } = each;
+    if (stated === undefined || addsUp(each)) return [];
+    const differences = stated.amounts.flatMap((amount, at) => {
+      const sum = added[at] ?? 0n;
+      if (sum === amount) return [];
+      return [
+        `  ${people[at]}: ${statedText(sum, each)} in the rows, ${statedText(amount, each)} in the total`,
+      ];
+    });
+    return [
+      `${file}: row ${stated.row}: the total is not the sum of the rows, so a row is missing or was edited: export the file again`,
+      ...differences,
+    ];
+  });
+}
+
+/** Formats an amount from a file, which may have more decimals than its currency. */
+export function statedText(
+  amount: bigint,
+  { currency, digits }: Pick<Sums, "currency" | "digits">,
+): string {
+  const unit = 10n ** (digits - (exponentOf(currency) ?? 0n));
+  if (amount % unit === 0n) return amountText(amount / unit, currency);
+  return `${decimalText(amount, digits)} ${currency}`;
+}
+
 /** The most invalid rows that one message lists. */
 const namedMax = 100;
 
@@ -47,7 +94,7 @@ function rowWords(problem: RowProblem): string {
     case "date_unclear":
       return `${inMessage(problem.text)} is an ambiguous date: pass --dates day-first or --dates month-first`;
     case "currency":
-      return `${inMessage(problem.text)} is not an ISO 4217 currency`;
+      return `${inMessage(problem.text)} is not an ISO 4217 currency: use a code such as EUR`;
     case "former_currency":
       return `${problem.currency} was withdrawn in ${problem.ended}, before that date: correct the date or the currency`;
     case "amount":
@@ -62,6 +109,14 @@ function rowWords(problem: RowProblem): string {
       return `the cost is ${amountText(problem.cost, problem.currency)}, but members lent ${amountText(problem.lent, problem.currency)}`;
     case "payers":
       return `${inMessage(problem.text)} does not say who paid the full cost: use a name, or "Ann 5.00, Bea 7.00"`;
+    case "exchange_side":
+      return "an exchange needs two rows with the same id, one per currency, between the same two members";
+    case "spliit_shares":
+      return `the shares in this Spliit export add up to ${problem.sum} ${problem.currency} instead of the cost, ${problem.total}: correct the row`;
+    case "spliit_payer":
+      return problem.candidates.length === 0
+        ? "a Spliit export marks the one payer by the sign of their share, but this row does not: correct the signs"
+        : `this Spliit export does not say who paid: add a column "Paid by" and enter ${problem.candidates.join(" or ")} in this row`;
     case "total_unclear":
       return "the row has no category and no cost: add the cost, or remove the row if it is a total";
     case "payment_unclear":

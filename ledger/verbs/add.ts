@@ -27,7 +27,10 @@ export function addExpense(
   return recordEntry(database, group, writing, async (context) => {
     const total = await readGroupAmount(amount, context);
     if (!total.ok) return total;
-    if (shared === undefined && presentIn(context.group).length === 0) {
+    const day = readDay(date, context);
+    if (!day.ok) return day;
+    const present = presentIn(context.group, day.value);
+    if (shared === undefined && present.length === 0) {
       return failed(
         "nobody",
         `all members have left ${context.group.name}: specify who shares the expense`,
@@ -37,13 +40,11 @@ export function addExpense(
     if (!paidBy.ok) return paidBy;
     const split =
       shared === undefined
-        ? done(equalSplit(presentIn(context.group)))
+        ? done(equalSplit(present))
         : readSplit(shared, total.value, context.find);
     if (!split.ok) return split;
     const called = readTitle(title);
     if (!called.ok) return called;
-    const day = readDay(date, context);
-    if (!day.ok) return day;
     return done([
       {
         type: "expense.created",

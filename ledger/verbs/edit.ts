@@ -4,13 +4,14 @@ import { done } from "../outcome.ts";
 import type { Database } from "../store/database.ts";
 import type { EditInput, Result, WriteOptions, WriteResult } from "../types.ts";
 import { readTitle } from "./add.ts";
-import { amended, type Content, type Expense, isExpense, renewed, takenBack } from "./correct.ts";
 import { findPast } from "./past.ts";
 import { readPayers, readSplit } from "./portions.ts";
 import { type Amount, readAmount } from "./read-amount.ts";
 import { readDay } from "./read-day.ts";
 import type { WriteContext } from "./record-entry.ts";
 import { recordEntry } from "./record-entry.ts";
+import { amended, type Content, type Expense, isExpense, renewed, reversalOf } from "./revise.ts";
+import { restoredId } from "./seeded-ids.ts";
 
 /** Changes what an entry says. What is not given stays. */
 export function editEntry(
@@ -30,7 +31,8 @@ export function editEntry(
     const { event } = past.value;
     if (!isExpense(event)) return movedAnew(event, changes, context);
     const content = contentOf(event, changes, context);
-    return content.ok ? done([await amended(event, content.value, context)]) : content;
+    if (!content.ok) return content;
+    return done([amended(event, content.value, await context.fact("amendment"))]);
   });
 }
 
@@ -107,8 +109,7 @@ async function movedAnew(
   { title, paid, for: shared, ...changes }: Changes,
   context: WriteContext,
 ): Promise<Result<readonly Event[]>> {
-  const back = await takenBack(event, context);
-  if (back === undefined || !("amount" in event)) {
+  if (!("amount" in event)) {
     return failed("taken_back", "this entry is a reversal: undo it, then edit the restored entry");
   }
   if (title !== undefined || paid !== undefined || shared !== undefined) {
@@ -119,5 +120,9 @@ async function movedAnew(
   const date = readDay(changes.date ?? event.date, context);
   if (!date.ok) return date;
   const anew = { ...event, amount: amount.value, date: date.value };
-  return done([back, await renewed(anew, context, await context.newId("anew"))]);
+  const reversal = reversalOf(event, await context.fact("correction"));
+  return done([
+    reversal,
+    renewed(anew, await context.fact("again"), await restoredId(reversal.id)),
+  ]);
 }

@@ -1,16 +1,20 @@
 import type { Book, BookGroup, BookJournal } from "@receipts/formats/ledger/book.ts";
-import { feedOf } from "../reads/feed.ts";
+import { feedEntriesOf } from "../reads/feed.ts";
 import { amountText } from "../report/words.ts";
 import type { Entry, Log } from "../types.ts";
 
 /** Returns each group's log in recording order. An entry has the number of its last journal. */
 export function logsOf(book: Book): readonly Log[] {
-  const feed = feedOf(book, "en");
-  return book.groups.map((group, at) => ({
+  return book.groups.map(logOf);
+}
+
+/** Like `logsOf`, for one group. */
+export function logOf(group: BookGroup): Log {
+  return {
     group: group.group,
     groupName: group.name ?? group.group,
-    entries: entriesOf(group, feed.groups[at]?.entries ?? []),
-  }));
+    entries: entriesOf(group, feedEntriesOf(group, "en")),
+  };
 }
 
 type Telling = {

@@ -9,12 +9,19 @@ import { readAbsent } from "./membership.ts";
 /** People who share expenses, in the order of their names. */
 export type KnownGroup = Named & { readonly members: readonly Member[] };
 
-/** `left`: the day since which they are gone. */
-export type Member = Named & { readonly left?: string | undefined };
+export type Member = Named & {
+  /** The date on which the member left. */
+  readonly left?: string | undefined;
+  /** Whether they left because `undo` reversed their addition. */
+  readonly isRemoved: boolean;
+};
 
-/** Returns the members who have not left. */
-export function presentIn({ members }: KnownGroup): readonly Member[] {
-  return members.filter(({ left }) => left === undefined);
+/** Returns the members who have not left or, given a date, who left after it. */
+export function presentIn({ members }: KnownGroup, date?: string): readonly Member[] {
+  return members.filter(
+    ({ left, isRemoved }) =>
+      left === undefined || (date !== undefined && date < left && !isRemoved),
+  );
 }
 
 /**
@@ -79,7 +86,10 @@ export async function membersOf(session: Session, group: string): Promise<readon
     group,
     members.map(({ id }) => id),
   );
-  return members.map((member) => ({ ...member, left: absent.get(member.id) }));
+  return members.map((member) => {
+    const absence = absent.get(member.id);
+    return { ...member, left: absence?.date, isRemoved: absence?.removed === true };
+  });
 }
 
 function named(row: Parameters<typeof textOf>[0]): Named {

@@ -1,28 +1,31 @@
-import { isCalendarDate } from "@receipts/formats/ledger/ledger-values.ts";
 import type { Session } from "../store/database.ts";
-import { textOf, textOrNull } from "../store/row.ts";
+import { textOf } from "../store/row.ts";
+import { type Note, readNote, writeNote } from "./notes.ts";
 import { idsFrom } from "./seeded-ids.ts";
 
+/** When a member left. `removed` means that `undo` reversed their addition, so they were never present. */
+export type Absence = { readonly date: string; readonly removed?: true | undefined };
+
 /**
- * A member leaving or returning: an outbox event that moves no money. Its id derives from the member and the
- * number of the change, so it is found without scanning the outbox.
+ * A member leaving or returning. The id of its note derives from the member and the number of the change, so it
+ * is found without scanning the outbox.
  */
 type Change = { readonly id: string; readonly member: string; readonly turn: number };
 
-/** Reads the leaving date of each absent member. */
+/** Reads the absence of each member who has left. */
 export async function readAbsent(
   session: Session,
   group: string,
   members: readonly string[],
-): Promise<ReadonlyMap<string, string>> {
-  const absent = new Map<string, string>();
+): Promise<ReadonlyMap<string, Absence>> {
+  const absent = new Map<string, Absence>();
   let asked = await changesOf(group, members, 1);
   while (asked.length > 0) {
-    const told = await toldAmong(session, asked);
-    const made = asked.filter(({ id }) => told.has(id));
+    const notes = await notesOf(session, asked);
+    const made = asked.filter(({ id }) => notes.has(id));
     for (const { id, member } of made) {
-      const left = told.get(id);
-      if (typeof left === "string") absent.set(member, left);
+      const note = notes.get(id);
+      if (note?.type === "member.left") absent.set(member, note);
       else absent.delete(member);
     }
     const turn = (asked[0]?.turn ?? 0) + 1;
@@ -35,32 +38,33 @@ export async function readAbsent(
   return absent;
 }
 
-/** Writes that a member leaves on a day, or is back. The caller holds the group's lock. */
+/** Records that a member leaves, or returns if `absence` is null. Returns the note's id. The caller holds the lock. */
 export async function writeMembership(
   session: Session,
   { group, member, at }: { readonly group: string; readonly member: string; readonly at: string },
-  left: string | null,
-): Promise<void> {
-  for (let turn = left === null ? 2 : 1; ; turn += 2) {
-    const [change] = await changesOf(group, [member], turn);
-    if (change === undefined) return;
-    if ((await toldAmong(session, [change])).has(change.id)) continue;
-    const type = left === null ? "member.returned" : "member.left";
-    const date = left === null ? {} : { date: left };
-    const payload = JSON.stringify({ type, id: change.id, at, group, member, ...date });
-    await session.query(
-      `insert into outbox (event_id, group_id, event_type, payload)
-       values ($1::uuid, $2::uuid, $3, $4::jsonb)`,
-      [change.id, group, type, payload],
+  absence: Absence | null,
+): Promise<string> {
+  for (let turn = absence === null ? 2 : 1; ; turn += 2) {
+    const change = await changeOf(group, member, turn);
+    if ((await notesOf(session, [change])).has(change.id)) continue;
+    const common = { id: change.id, at, group, member };
+    await writeNote(
+      session,
+      absence === null
+        ? { type: "member.returned", ...common }
+        : { type: "member.left", ...common, date: absence.date, removed: absence.removed },
     );
-    // Mark it delivered, since it makes no journal.
-    await session.query("insert into deliveries values ($1::uuid, $2::uuid, $3::timestamptz)", [
-      change.id,
-      group,
-      at,
-    ]);
-    return;
+    return change.id;
   }
+}
+
+/** Records that a member joined an existing group, so that `undo` can reverse it. The caller holds the lock. */
+export async function writeAddition(
+  session: Session,
+  added: { readonly group: string; readonly member: string; readonly at: string },
+): Promise<void> {
+  const id = await idsFrom(added.group)(`addition ${added.member}`);
+  await writeNote(session, { type: "member.added", id, ...added });
 }
 
 function changesOf(
@@ -68,29 +72,22 @@ function changesOf(
   members: readonly string[],
   turn: number,
 ): Promise<readonly Change[]> {
-  const newId = idsFrom(group);
-  return Promise.all(
-    members.map(async (member) => ({
-      id: await newId(`membership ${member} ${turn}`),
-      member,
-      turn,
-    })),
-  );
+  return Promise.all(members.map((member) => changeOf(group, member, turn)));
 }
 
-/** Reads the date of each recorded change; null for a return. */
-async function toldAmong(
+async function changeOf(group: string, member: string, turn: number): Promise<Change> {
+  return { id: await idsFrom(group)(`membership ${member} ${turn}`), member, turn };
+}
+
+/** Reads the notes of the changes that were recorded. */
+async function notesOf(
   session: Session,
   changes: readonly Change[],
-): Promise<ReadonlyMap<string, string | null>> {
+): Promise<ReadonlyMap<string, Note | undefined>> {
   const rows = await session.query(
-    `select event_id::text as event, payload ->> 'date' as date
+    `select event_id::text as event, payload::text as payload
      from outbox where event_id = any($1::uuid[])`,
     [changes.map(({ id }) => id)],
   );
-  return new Map(rows.map((row) => [textOf(row, "event"), dayOrNull(textOrNull(row, "date"))]));
-}
-
-function dayOrNull(date: string | null): string | null {
-  return date !== null && isCalendarDate(date) ? date : null;
+  return new Map(rows.map((row) => [textOf(row, "event"), readNote(textOf(row, "payload"))]));
 }

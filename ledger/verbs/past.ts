@@ -10,27 +10,26 @@ import { findName, type Named } from "./find-name.ts";
 import type { WriteContext } from "./record-entry.ts";
 
 /** A log entry and its event. */
-export type Past = { readonly number: bigint; readonly event: Event };
+export type Past = { readonly number: bigint; readonly event: Event; readonly isByTitle: boolean };
 
-/** An entry goes by its last journal: a correction makes two. */
-const entryQuery = (chosen: string) => `
-  with chosen as (${chosen})
+/** An edit makes two journals, and the log shows the number of the second: both numbers here are the log's. */
+const entryQuery = `
   select
-    j.sequence, j.event_date as date, o.payload::text as payload,
-    (select min(sequence) from journals where reverses = j.journal_id) as undone_by
-  from chosen
+    j.sequence, o.payload::text as payload,
+    (select max(same.sequence)
+     from journals as r
+     join journals as same
+       on same.group_id = r.group_id and same.event_id = r.event_id
+         and same.sequence between r.sequence and r.sequence + 1
+     where r.reverses = j.journal_id) as undone_by
+  from journals as chosen
   join journals as j
-    on j.group_id = $1::uuid and j.event_id = chosen.event_id
+    on j.group_id = chosen.group_id and j.event_id = chosen.event_id
       and j.sequence between chosen.sequence and chosen.sequence + 1
   left join outbox as o on o.event_id = j.event_id
+  where chosen.group_id = $1::uuid and chosen.sequence = $2::bigint
   order by j.sequence desc
   limit 1`;
-
-const lastQuery = entryQuery(`
-  select sequence, event_id from journals where group_id = $1::uuid order by sequence desc limit 1`);
-
-const numberQuery = entryQuery(`
-  select sequence, event_id from journals where group_id = $1::uuid and sequence = $2::bigint`);
 
 /** Expenses that stand, the newest first. */
 const titlesQuery = `
@@ -42,25 +41,17 @@ const titlesQuery = `
     and not exists (select from journals as r where r.reverses = j.journal_id)
   order by j.sequence desc`;
 
-/** Finds an entry that stands by its number or title, or the last one where nothing is typed. */
-export async function findPast(
-  context: WriteContext,
-  typed: string | undefined,
-): Promise<Result<Past>> {
+/** Finds an entry by its number or title. Refuses an entry that was edited or reversed. */
+export async function findPast(context: WriteContext, typed: string): Promise<Result<Past>> {
   const { session, group } = context;
-  if (typed === undefined) {
-    const [last] = await session.query(lastQuery, [group.id]);
-    return last === undefined
-      ? failed("no_entry", `${group.name} has no entries yet`)
-      : pastOf(last);
-  }
-  const number = /^\s*#?(\d{1,18})\s*$/.exec(typed)?.[1] ?? (await numberOf(context, typed));
+  const digits = /^\s*#?(\d{1,18})\s*$/.exec(typed)?.[1];
+  const number = digits ?? (await numberOf(context, typed));
   if (typeof number !== "string") return number;
-  const [row] = await session.query(numberQuery, [group.id, number]);
+  const [row] = await session.query(entryQuery, [group.id, number]);
   if (row === undefined) {
     return failed("no_entry", `${group.name} has no entry ${number}: \`evenly log\` lists them`);
   }
-  return pastOf(row);
+  return pastOf(row, digits === undefined);
 }
 
 async function numberOf(
@@ -79,7 +70,7 @@ async function numberOf(
   return failed("ambiguous", `several entries are called ${inMessage(typed)}: ${advice}`, typed);
 }
 
-function pastOf(row: Row): Result<Past> {
+function pastOf(row: Row, isByTitle: boolean): Result<Past> {
   const number = wholeOf(row, "sequence");
   const undoneBy = wholeOrNull(row, "undone_by");
   if (undoneBy !== null) {
@@ -89,6 +80,10 @@ function pastOf(row: Row): Result<Past> {
     );
   }
   const event = readEvent(textOf(row, "payload"));
-  if (event !== undefined) return done({ number, event });
+  return event === undefined ? unreadable(number) : done({ number, event, isByTitle });
+}
+
+/** Refuses an entry whose event this version cannot parse. */
+export function unreadable(number: bigint | number): Result<never> {
   return failed("unreadable", `entry ${number} was written by a newer version: upgrade evenly`);
 }

@@ -16,15 +16,15 @@ import type {
   WriteOptions,
   WriteResult,
 } from "../types.ts";
-import { findName, joined, type Named } from "./find-name.ts";
+import { findName, isSameName, joined, type Named } from "./find-name.ts";
 import { findGroup, type KnownGroup, sameGroup } from "./groups.ts";
-import { writeMembership } from "./membership.ts";
+import { writeAddition, writeMembership } from "./membership.ts";
 import { commas } from "./name-list.ts";
-import { previewing } from "./preview.ts";
+import { previewing, type Summary } from "./preview.ts";
 import { readDay } from "./read-day.ts";
+import { lockedContext } from "./record-entry.ts";
+import { renameMember, setGroupName } from "./rename.ts";
 import { idsFrom } from "./seeded-ids.ts";
-
-type Telling = Omit<WriteResult, "guesses">;
 
 /** Creates a group, or adds people to the group of that name. Existing members stay. */
 export function addPeople(
@@ -43,17 +43,17 @@ export function addPeople(
     if (!named.ok) return named;
     const added = await Promise.all(
       named.value
-        .filter((each) => there.members.every((other) => other.name !== each))
+        .filter((each) => !there.members.some((other) => isSameName(other.name, each)))
         .map(async (each) => ({ id: await newId(`member ${each}`), name: each })),
     );
     if (there.members.length + added.length === 0) {
       return failed("nobody", "no members specified: a group needs at least one");
     }
     const isNew = known.value === undefined;
-    if (added.length > 0)
-      await declare(session, { id: there.id, name: there.name, members: added });
+    await session.query("select lock_group($1::uuid)", [there.id]);
+    await declare(session, { ...there, members: added }, { isNew, at: writing.at });
     const back = there.members.filter(
-      (each) => each.left !== undefined && named.value.includes(each.name),
+      (each) => each.left !== undefined && named.value.some((name) => isSameName(name, each.name)),
     );
     for (const { id: member } of back) {
       await writeMembership(session, { group: there.id, member, at: writing.at }, null);
@@ -62,9 +62,17 @@ export function addPeople(
   });
 }
 
-async function declare(session: Session, group: Group): Promise<void> {
+/** Stores new members. Additions to an existing group are recorded, so that `undo` can reverse them. */
+async function declare(
+  session: Session,
+  group: Group,
+  { isNew, at }: { readonly isNew: boolean; readonly at: string },
+): Promise<void> {
   const outcome = await declareGroups(within(session), [group]);
   if (!outcome.ok) throw new Error(`${outcome.problem.code} of a new member`);
+  for (const { id: member } of isNew ? [] : group.members) {
+    await writeAddition(session, { group: group.id, member, at });
+  }
 }
 
 function joiningWords(
@@ -86,8 +94,8 @@ function joiningWords(
   return lines.length > 0 ? lines.join("\n") : `${name} already has these members: ${all}.`;
 }
 
-function told(group: string, text: string): Telling {
-  return { group, text, entries: [] };
+function told(group: string, text: string): Summary {
+  return { group, text, entries: [], warnings: [] };
 }
 
 /** Validates names, splitting them at commas. */
@@ -96,7 +104,7 @@ function readMembers(typed: readonly string[]): Result<readonly string[]> {
   for (const each of typed.flatMap((text) => text.split(commas))) {
     const name = readName(each);
     if (!name.ok) return name;
-    if (names.includes(name.value)) {
+    if (names.some((other) => isSameName(other, name.value))) {
       return failed(
         "named_twice",
         `${name.value} is named twice: use a different name for each member`,
@@ -127,7 +135,11 @@ export function leave(
     if (!day.ok) return day;
     const open = await openWith(session, id, one);
     if (open !== undefined) return failed("not_even", open, one.name);
-    await writeMembership(session, { group: id, member: one.id, at: writing.at }, day.value);
+    await writeMembership(
+      session,
+      { group: id, member: one.id, at: writing.at },
+      { date: day.value },
+    );
     return done(told(name, `${one.name} left ${name} on ${day.value}.`));
   });
 }
@@ -173,44 +185,18 @@ export function rename(
     if (!name.ok) return name;
     const group = await findGroup(session, typed, guessing);
     if (!group.ok) return group;
-    if (member === undefined) return renameGroup(session, group.value, name.value);
-    const { members: among, name: within } = group.value;
-    const one = findName(member, { among, within, guessing });
-    return one.ok ? renameMember(session, group.value, { one: one.value, to: name.value }) : one;
+    const context = await lockedContext(session, group.value, { writing, guessing });
+    const { name: called } = group.value;
+    if (member === undefined) {
+      const renamed = await setGroupName(context, name.value);
+      return renamed.ok ? done(told(name.value, `Renamed ${called} to ${name.value}.`)) : renamed;
+    }
+    const one = context.find(member);
+    if (!one.ok) return one;
+    const renamed = await renameMember(context, one.value, name.value);
+    if (!renamed.ok) return renamed;
+    return done(told(called, `Renamed ${one.value.name} to ${name.value} in ${called}.`));
   });
-}
-
-async function renameGroup(
-  session: Session,
-  { id, name }: KnownGroup,
-  to: string,
-): Promise<Result<Telling>> {
-  const other = await sameGroup(session, to);
-  if (!other.ok) return other;
-  if (other.value !== undefined && other.value.id !== id) return taken(to, "this ledger");
-  await session.query("update groups set name = $2 where group_id = $1::uuid", [id, to]);
-  return done(told(to, `Renamed ${name} to ${to}.`));
-}
-
-async function renameMember(
-  session: Session,
-  { id: group, name, members }: KnownGroup,
-  { one, to }: { readonly one: Named; readonly to: string },
-): Promise<Result<Telling>> {
-  if (members.some((other) => other.id !== one.id && other.name === to)) return taken(to, name);
-  await session.query(
-    "update members set name = $3 where group_id = $1::uuid and member_id = $2::uuid",
-    [group, one.id, to],
-  );
-  return done(told(name, `Renamed ${one.name} to ${to} in ${name}.`));
-}
-
-function taken(name: string, within: string): Result<never> {
-  return failed(
-    "name_taken",
-    `the name ${name} is already used in ${within}: choose another name`,
-    name,
-  );
 }
 
 function readName(typed: string): Result<string> {

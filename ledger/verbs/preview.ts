@@ -8,8 +8,10 @@ import type { Guessing } from "./find-name.ts";
 /** Carries a preview's result as a problem, so that its transaction rolls back. */
 type Previewed = { readonly code: "previewed"; readonly written: WriteResult };
 
-type Work = (session: Session, guessing: Guessing | undefined) => Promise<Result<Telling>>;
-type Telling = Omit<WriteResult, "guesses">;
+type Work = (session: Session, guessing: Guessing | undefined) => Promise<Result<Summary>>;
+
+/** The result of a write, before its guesses are added. */
+export type Summary = Omit<WriteResult, "guesses">;
 
 /** Runs a write in one transaction and reports guessed names. A preview is rolled back. */
 export async function previewing(

@@ -17,3 +17,19 @@ export function idsFrom(seed: string): (purpose: string) => Promise<string> {
     ].join("-");
   };
 }
+
+/** Returns the id under which an entry is restored after this event reversed it. */
+export function restoredId(reversal: string): Promise<string> {
+  return idsFrom(reversal)("again");
+}
+
+/** Returns an id without its last group of digits, which `variantOf` changes. */
+export function stemOf(id: string): string {
+  return id.slice(0, 24);
+}
+
+/** Returns the id that is `offset` after this one and has the same stem. */
+export function variantOf(id: string, offset: number): string {
+  const tail = (BigInt(`0x${id.slice(24)}`) + BigInt(offset)) % 16n ** 12n;
+  return `${stemOf(id)}${tail.toString(16).padStart(12, "0")}`;
+}

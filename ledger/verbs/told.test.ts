@@ -174,6 +174,7 @@ test("groups and members are called otherwise, each name once", async () => {
 describe("corrections", () => {
   const group = "Office";
   const people = { group, members: ["Asha", "Jonas", "Mia"] };
+  const newest = async () => String(orThrow(await log(ledger, { group }))[0]?.entries[0]?.number);
   const undone = () => said(undo(ledger, { group }, now()));
 
   test("an expense is changed, undone, deleted, and back again", async () => {
@@ -209,11 +210,12 @@ describe("corrections", () => {
     expect(await owed(group)).toEqual([]);
     await undone();
     expect(await owed(group)).toEqual(before);
+    await undo(ledger, { group, entry: await newest() }, now());
+    expect(await owed(group)).toEqual([]);
+    await edit(ledger, { group, entry: await newest(), amount: "5 EUR" }, now());
+    expect(await owed(group)).toEqual(["Jonas -10.00 EUR", "Mia 10.00 EUR"]);
     await undone();
     expect(await owed(group)).toEqual([]);
-    const [newest] = orThrow(await log(ledger, { group }))[0]?.entries ?? [];
-    await edit(ledger, { group, entry: String(newest?.number), amount: "5 EUR" }, now());
-    expect(await owed(group)).toEqual(["Jonas -10.00 EUR", "Mia 10.00 EUR"]);
     await undone();
     expect(await owed(group)).toEqual(before);
   });

@@ -8,8 +8,8 @@ export const exportBook = command({
   name: "export",
   about: "export postings for another program, or a table for a spreadsheet",
   notes: `
-The table format has one row per entry and one column per member, like a Splitwise export. \`evenly import\` can read
-it.`,
+The table format has one row per entry and one column per member, like a Splitwise export. Each row has the entry's
+id, so you can correct the table in a spreadsheet and read it back with \`evenly import\`.`,
   flags: {
     ...ofGroup,
     ...place,
@@ -23,7 +23,7 @@ it.`,
     names: { about: "hledger and beancount: use names instead of ids in account names" },
     result: { takes: "file", about: "write to this file instead of stdout", writes: true },
   },
-  run: async (given, world: World) => (await import("../exchange.ts")).exportCommand(world, given),
+  run: async (given, world: World) => (await import("../export.ts")).exportCommand(world, given),
 });
 
 /** Flags that resolve ambiguities in an imported table. */
@@ -45,9 +45,11 @@ const tableHints = {
 
 export const importFile = command({
   name: "import",
-  about: "import a Splitwise CSV export into a group",
+  about: "import a CSV export of Splitwise, Spliit or evenly into a group",
   notes: `
 With --own, --data or --database, rows are added to the group and unchanged rows from earlier imports are skipped.
+A row that looks like a correction of an entry is shown, and needs a decision at the terminal or with --changed.
+The exit code is 1 if the result does not reconcile with the file's Total balance row.
 Without a ledger, the rows are printed as events for \`evenly apply\`.`,
   operands: { csv: { about: "the exported file", reads: true } },
   flags: {
@@ -59,7 +61,14 @@ Without a ledger, the rows are printed as events for \`evenly apply\`.`,
       about: 'map a name in the file to a member: "Ann R.=Ann Rao"',
       many: "repeated",
     },
-    dropMissing: { about: "reverse previously imported entries that are no longer in the file" },
+    changed: {
+      takes: "action",
+      about: "for a row that looks like a correction: update the entry, or add the row as well",
+      choices: ["update", "add"],
+    },
+    dropMissing: {
+      about: "reverse imported entries that are no longer in the file, and update changed ones",
+    },
     ...tableHints,
     result: {
       takes: "file",
@@ -68,5 +77,5 @@ Without a ledger, the rows are printed as events for \`evenly apply\`.`,
     },
   },
   run: async ({ csv: file, ...given }, world: World) =>
-    (await import("../exchange.ts")).importCommand(world, { ...given, file }),
+    (await import("../import.ts")).importCommand(world, { ...given, file }),
 });

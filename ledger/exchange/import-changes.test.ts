@@ -1,0 +1,280 @@
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import type { Database } from "../store/database.ts";
+import { openPglite } from "../store/pglite.ts";
+import { ledgersOn } from "../testing/fresh-ledger.ts";
+import { reusedLedgers } from "../testing/reused-ledgers.testing.ts";
+import { shellOn } from "../testing/shell.ts";
+
+let engine: Database;
+beforeAll(async () => {
+  engine = await openPglite();
+});
+afterAll(() => engine.close());
+const ledgers = reusedLedgers(ledgersOn(() => engine, "changed"));
+
+async function emptyLedger() {
+  const shell = shellOn(await ledgers.fresh());
+  const load = (csv: string, flags = "", answers: readonly string[] = []) =>
+    shell.run(`import a.csv --own --group Flat ${flags}`, { csv, answers });
+  return { ...shell, load };
+}
+
+const heading = "Date,Description,Category,Cost,Currency,Ann Rao,Bea Lind,Carl Moe";
+const file = (...rows: readonly string[]) => `${[heading, ...rows].join("\n")}\n`;
+const rent = "2026-10-01,Rent,Rent,900.00,EUR,600.00,-300.00,-300.00";
+const total = "2026-10-31,Total balance, , ,EUR,600.00,-300.00,-300.00";
+const october = file(rent, total);
+const retitled = october.replace("Rent,", "Rent October,");
+const rentOwed = ["Ann Rao 600.00 EUR", "Bea Lind -300.00 EUR", "Carl Moe -300.00 EUR"];
+
+describe("a row that changed since the last import", () => {
+  test.each([
+    ["title", "2026-10-01,October,Rent,900.00,EUR,600.00,-300.00,-300.00", "600.00"],
+    ["date", "2026-10-03,Rent,Rent,900.00,EUR,600.00,-300.00,-300.00", "600.00"],
+    ["cost", "2026-10-01,Rent,Rent,990.00,EUR,660.00,-330.00,-330.00", "660.00"],
+    ["payer", "2026-10-01,Rent,Rent,900.00,EUR,-300.00,600.00,-300.00", "-300.00"],
+    ["title and cost", "2026-10-01,Flat,Rent,990.00,EUR,660.00,-330.00,-330.00", "660.00"],
+  ])(
+    "in its %s is refused in a script, and counts once with --changed update",
+    async (_, row, ann) => {
+      const { load, balances } = await emptyLedger();
+      await load(october);
+      const refused = await load(file(row));
+      expect(refused).toMatchObject({ status: 2, out: "" });
+      expect(refused.err).toMatch(/row 2 looks like a correction of entry 1\n.*--changed update/s);
+      expect(await balances()).toEqual(rentOwed);
+      expect((await load(file(row), "--changed update")).out).toContain(
+        "0 new entries, 1 corrected",
+      );
+      expect(await balances()).toContain(`Ann Rao ${ann} EUR`);
+      expect((await load(file(row))).out).toBe("Flat: 0 new entries, 1 already imported\n");
+    },
+  );
+
+  test.each([
+    ["u", 0, "600.00"],
+    ["add", 1, "1,200.00"],
+    ["", 1, "600.00"],
+    ["no", 1, "600.00"],
+  ])(
+    "is shown at a terminal, where %j gives status %i and leaves Ann with %s",
+    async (answer, status, ann) => {
+      const { load, balances } = await emptyLedger();
+      await load(october);
+      const imported = await load(retitled, "", [answer]);
+      expect(imported.status).toBe(status);
+      expect(imported.asked).toEqual([
+        expect.stringMatching(/ledger: 2026-10-01 Rent, .*\n {2}file: +2026-10-01 Rent October, /),
+      ]);
+      expect(await balances()).toContain(`Ann Rao ${ann} EUR`);
+    },
+  );
+
+  test("is not confused with next month's equal row", async () => {
+    const { load } = await emptyLedger();
+    await load(october);
+    const november = rent.replace("10-01", "11-01");
+    expect((await load(file(november))).out).toBe("Flat: 1 new entry, 0 already imported\n");
+  });
+
+  test("a deleted row counts until --drop-missing, and again once it is back", async () => {
+    const { load, balances } = await emptyLedger();
+    const both = file(rent, "2026-10-05,Tea,General,3.00,EUR,-1.00,2.00,-1.00");
+    await load(both);
+    const kept = await load(october);
+    expect(kept.status).toBe(1);
+    expect(kept.out).toContain("no longer in the file: 2026-10-05 Tea, 3.00 EUR (still counted;");
+    expect(await load(retitled, "--drop-missing")).toMatchObject({ status: 0 });
+    expect(await balances()).toEqual(rentOwed);
+    expect((await load(both, "--changed update")).out).toContain("1 new entry, 1 corrected");
+  });
+
+  test("an edit or deletion in evenly survives the next import, which says so", async () => {
+    const { load, write, balances } = await emptyLedger();
+    await load(october);
+    await write("edit Rent --title Flat");
+    expect((await load(october)).out).toContain("skipped row 2: it was edited in evenly (entry 3)");
+    await write("delete Flat");
+    const { status, out } = await load(october);
+    expect(status).toBe(0);
+    expect(out).toContain("skipped row 2: it was deleted in evenly (entry 4)");
+    expect(out).toContain("Ann Rao: 0.00 EUR in the ledger, 600.00 EUR in the file");
+    expect(await balances()).toEqual([]);
+  });
+
+  test("a row that resembles a typed entry needs --changed, even with --drop-missing", async () => {
+    const { load, write } = await emptyLedger();
+    await write(
+      'group add Flat "Ann Rao" "Bea Lind" "Carl Moe"',
+      "add Miete 900 EUR --paid Ann --date 2026-10-01",
+    );
+    expect(await load(october, "--drop-missing")).toMatchObject({ status: 2 });
+  });
+
+  test("one undo reverses an import with its corrections and members, and it can be repeated", async () => {
+    const { load, write, run, balances } = await emptyLedger();
+    await load(october);
+    const later = `${heading},Dora\n${rent.replace("900.00", "950.00")},0\n2026-10-09,Tea,General,2,EUR,0,0,-1,1\n`;
+    await load(later, "--changed update");
+    const after = await balances();
+    await write("undo");
+    expect(await balances()).toEqual(rentOwed);
+    expect((await run("group list")).out).not.toContain("Dora");
+    expect(await load(later, "--changed update")).toMatchObject({ status: 0, err: "" });
+    expect(await balances()).toEqual(after);
+    expect((await run("group list")).out).toContain("Dora");
+  });
+});
+
+describe("a renamed member", () => {
+  test.each(["Bea Sato", "Trixi"])(
+    "called %s is refused in a script and asked about at a terminal",
+    async (name) => {
+      const { load, balances } = await emptyLedger();
+      await load(october);
+      const renamed = october.replace("Bea Lind", name);
+      expect(await load(renamed)).toMatchObject({
+        status: 2,
+        err: expect.stringContaining(`pass --as "${name}=Bea Lind"`),
+      });
+      expect((await load(renamed, "", ["s"])).out).toBe(
+        "Flat: 0 new entries, 1 already imported\n",
+      );
+      expect(await balances()).toEqual(rentOwed);
+    },
+  );
+
+  test("who was renamed in evenly keeps their column", async () => {
+    const { load, write } = await emptyLedger();
+    await load(october);
+    await write("group rename Bea Trixi --group Flat");
+    expect((await load(october)).out).toBe("Flat: 0 new entries, 1 already imported\n");
+  });
+});
+
+describe("an exported table that was edited in a spreadsheet", () => {
+  async function exported() {
+    const shell = await emptyLedger();
+    await shell.write("group add Flat Ann Bea Carl", "add Soap 9 EUR --paid Ann --date 2026-10-02");
+    return { ...shell, table: (await shell.run("export --to table")).out };
+  }
+  const corrected = ["Ann 8.00 EUR", "Bea -4.00 EUR", "Carl -4.00 EUR"];
+
+  test("corrects the entry with the row's id, even if every other cell changed", async () => {
+    const { load, table, balances } = await exported();
+    const edited = table.replace(/2026.*-3\.00/, "2026-03-03,Wax,Payment,5,EUR,Bea,0,5,-5");
+    expect(await load(edited)).toMatchObject({ status: 2 });
+    await load(edited, "--changed update");
+    expect((await load(edited)).out).toBe("Flat: 0 new entries, 1 already imported\n");
+    expect(await balances()).toEqual(["Bea 5.00 EUR", "Carl -5.00 EUR"]);
+  });
+
+  test("corrects the resembling entry if the table has no ids", async () => {
+    const { load, balances } = await exported();
+    const table = `Date,Description,Category,Cost,Currency,Paid by,Ann,Bea,Carl
+2026-10-02,Soap,Expense,12.00,EUR,Ann,8.00,-4.00,-4.00\n`;
+    expect(await load(table)).toMatchObject({ status: 2 });
+    expect(await load(table, "--drop-missing")).toMatchObject({ status: 0 });
+    expect(await balances()).toEqual(corrected);
+  });
+
+  test("keeps an equal split when only the title changed", async () => {
+    const { load, write, table, balances } = await exported();
+    await load(table.replace("Soap", "Wax"), "--changed update");
+    await write("edit Wax --amount 12");
+    expect(await balances()).toEqual(corrected);
+  });
+
+  test("adds a copied row once, although it has the original's id", async () => {
+    const { load, table } = await exported();
+    const copied = `${table}${table.split("\r\n")[1]?.replace("Soap", "Wax")}`;
+    expect((await load(copied)).out).toBe("Flat: 1 new entry, 1 already imported\n");
+    expect((await load(copied)).out).toBe("Flat: 0 new entries, 2 already imported\n");
+  });
+
+  test("names an entry whose row was deleted", async () => {
+    const { load, table } = await exported();
+    expect((await load(table.replace(/2026.*/, ""))).out).toContain(
+      "not in the file: 2026-10-02 Soap, 9.00 EUR (still counted; `evenly delete 1` reverses it)",
+    );
+  });
+
+  test("writes nothing if the ledger rejects one row", async () => {
+    const { load, table, balances } = await exported();
+    const before = await balances();
+    const rows =
+      "2026-11-02,Tea,Expense,3,EUR,Bea,-1,2,-1,\n2026-11-20,Odd,Expense,1,EUR,Bea,-5,5,0,\n";
+    expect(await load(table + rows)).toMatchObject({
+      status: 2,
+      err: expect.stringMatching(/a\.csv: row 4: Bea would have .*nothing was written/),
+    });
+    expect(await balances()).toEqual(before);
+  });
+});
+
+describe("reconciliation", () => {
+  const incomplete = file(rent, "2026-10-31,Total balance, , ,EUR,700.00,-350.00,-350.00");
+
+  test("a file whose rows do not reach its total is reported with status 1, with or without a ledger", async () => {
+    const { load, run } = await emptyLedger();
+    const imported = await load(incomplete);
+    expect(imported.out).toContain("  Ann Rao: 600.00 EUR in the ledger, 700.00 EUR in the file\n");
+    for (const { status, err } of [
+      imported,
+      await run("import a.csv --group Flat", { csv: incomplete }),
+    ]) {
+      expect(status).toBe(1);
+      expect(err).toContain("a.csv: row 3: the total is not the sum of the rows");
+    }
+  });
+
+  const ramen = (day: number) => `2026-10-0${day},A,General,1000.00,JPY,666.67,-333.33,-333.34`;
+  const halves = (day: number) =>
+    `2026-10-0${day},Bea paid Ann,Payment,499.50,JPY,-499.50,499.50,0`;
+  const meals = [ramen(1), ramen(2), ramen(3)];
+  const settled = file(
+    ...meals,
+    halves(4),
+    halves(5),
+    "2026-10-06,Bea paid Ann,Payment,0.99,JPY,-0.99,0.99,0.00",
+    "2026-10-06,Carl paid Ann,Payment,1000.02,JPY,-1000.02,0.00,1000.02",
+    "2026-10-31,Total balance, , ,JPY,0.00,0.00,0.00",
+  );
+
+  test("a group that is settled in fractional yen stays settled, also over several imports", async () => {
+    const { load, balances } = await emptyLedger();
+    await load(file(...meals));
+    expect(await load(settled)).toMatchObject({
+      status: 0,
+      out: expect.stringContaining("7 rows have fractions of 1 JPY, which were rounded"),
+    });
+    expect(await balances()).toEqual([]);
+    expect((await load(settled)).out).toBe(
+      "Flat: 0 new entries, 7 already imported\n7 rows have fractions of 1 JPY, which were rounded\n",
+    );
+  });
+
+  test("the events printed without a ledger keep it settled too", async () => {
+    const { run, load, balances } = await emptyLedger();
+    const { out, err } = await run("import a.csv --group Flat", { csv: settled });
+    expect(err).toContain("added “Rounding of fractional JPY”");
+    await run("apply a.csv --data own", { csv: out });
+    expect(await balances()).toEqual([]);
+    expect((await load(settled)).out).toContain("0 new entries, 7 already imported");
+    expect(await balances()).toEqual([]);
+  });
+
+  test.each(["30.00", "-30.00"])(
+    "a refund with the cost %s is logged as money that Ann got back",
+    async (cost) => {
+      const { load, run, balances } = await emptyLedger();
+      await load(file(`2026-10-01,Deposit back,General,${cost},EUR,-20.00,10.00,10.00`));
+      expect((await run("log")).out).toContain("Ann Rao got back 30.00 EUR for “Deposit back”");
+      expect(await balances()).toEqual([
+        "Ann Rao -20.00 EUR",
+        "Bea Lind 10.00 EUR",
+        "Carl Moe 10.00 EUR",
+      ]);
+    },
+  );
+});
