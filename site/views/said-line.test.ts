@@ -18,7 +18,7 @@ test.each([
   [
     "race/last-ticket",
     "race.json/levels/2/orders",
-    "serializable     good in all [24] interleavings",
+    "serializable     the rule holds in all [24] interleavings; 22 need a retry (serialization failure)",
   ],
 ])("%s printed what %s holds", (run, place, expected) => {
   const [name = "", ...pointer] = place.split("/");
