@@ -54,8 +54,8 @@ export async function withLedgerTo<Result>(
   world.progress("starting the database");
   const database = await world.open(options, use);
   try {
-    if (use !== "make") await requireIn(database, use);
-    if (use !== "read") await migrated(world, database);
+    const isCurrent = use !== "make" && (await requireIn(database, use));
+    if (use !== "read" && !isCurrent) await migrated(world, database);
     if (events !== undefined) refuseProblems(options, await applied(world, database, events));
     for (const script of scripts) await tampered(database, script);
     const result = await work(database);
@@ -83,10 +83,11 @@ function refuseScenarioFlags({ events, tamper = [] }: LedgerOptions): void {
   }
 }
 
-/** Throws unless the database holds a ledger that is readable or about to be migrated. */
-async function requireIn(database: Database, use: Exclude<Use, "make">): Promise<void> {
+/** Throws unless the database holds a ledger that is readable or about to be migrated. Returns whether it has every migration. */
+async function requireIn(database: Database, use: Exclude<Use, "make">): Promise<boolean> {
   const found = await findLedger(database, migrationSources);
-  if (found.ok || (found.problem.code === "older" && use === "change")) return;
+  if (found.ok) return migrationSources.every(({ name }) => name <= found.value);
+  if (found.problem.code === "older" && use === "change") return false;
   throw new CannotRun(findWords(found.problem));
 }
 

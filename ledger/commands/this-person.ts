@@ -1,7 +1,6 @@
 import { existsSync } from "node:fs";
 import { homedir } from "node:os";
 import { isAbsolute, join } from "node:path";
-import { createInterface } from "node:readline/promises";
 import type { Person } from "./world.ts";
 
 /** Returns the default folder, date and terminal of the user who runs this process. */
@@ -40,6 +39,7 @@ function dayOf(now: Date): string {
 async function ask(question: string): Promise<string | undefined> {
   const { stdin, stderr } = process;
   if (!(stdin.isTTY && stderr.isTTY)) return undefined;
+  const { createInterface } = await import("node:readline/promises");
   const lines = createInterface({ input: stdin, output: stderr });
   const left = new Promise<string>((resolve) => {
     lines.once("close", () => resolve("no"));

@@ -73,9 +73,17 @@ export function databaseOn(engine: PGlite): Database {
   };
 }
 
+/**
+ * PGlite zeroes its shared memory at every start, which at the default of 128 MB costs a short command more than
+ * its queries. The operating system caches a directory's files anyway.
+ */
+const sharedBuffers = "shared_buffers=16MB";
+
 /** Returns the storage options. Only a database in memory starts from the prebuilt cluster. */
 async function placeOf(dataDir: string | undefined) {
-  if (dataDir !== undefined) return { dataDir };
+  if (dataDir !== undefined) {
+    return { dataDir, startParams: [...PGlite.defaultStartParams, "-c", sharedBuffers] };
+  }
   return emptyCluster === undefined ? {} : { loadDataDir: await emptyCluster() };
 }
 
