@@ -84,6 +84,11 @@ test("amounts, dates, names and answers are accepted as people type them", async
   expect(await lineOf("add Room 2 120 --paid Asha --yes")).toContain("are both numbers");
   expect(await lineOf("pay Jonas Asha 4800円 --yes")).toContain("4,800 JPY");
   expect(await lineOf("pay Jonas Asha 12 --yes")).toContain("could be in EUR or JPY");
+  expect(await lineOf("edit Tea --amount 12 --yes")).toContain("12.00 EUR");
+  expect(await run(..."edit Tea --amount 12.345 --yes".split(" "))).toMatchObject({
+    status: 0,
+    err: "warning: 12.345 is read as 12,345.00 EUR, not as a decimal number\n",
+  });
 });
 
 test("what will be written is shown, and written when somebody agrees", async () => {

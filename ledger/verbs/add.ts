@@ -11,11 +11,11 @@ import type {
   WriteOptions,
   WriteResult,
 } from "../types.ts";
-import { readGroupAmount } from "./group-amount.ts";
 import { presentIn } from "./groups.ts";
 import { equalSplit, readPayers, readSplit } from "./portions.ts";
+import { readAmount } from "./read-amount.ts";
 import { readDay } from "./read-day.ts";
-import type { WriteContext } from "./record-entry.ts";
+import type { EntryContext } from "./record-entry.ts";
 import { recordEntry } from "./record-entry.ts";
 
 /** Records an expense. */
@@ -25,7 +25,7 @@ export function addExpense(
   writing: WriteOptions,
 ): Promise<Result<WriteResult>> {
   return recordEntry(database, group, writing, async (context) => {
-    const total = await readGroupAmount(amount, context);
+    const total = readAmount(amount, context);
     if (!total.ok) return total;
     const day = readDay(date, context);
     if (!day.ok) return day;
@@ -68,7 +68,7 @@ export function addPayment(
   writing: WriteOptions,
 ): Promise<Result<WriteResult>> {
   return recordEntry(database, group, writing, async (context) => {
-    const between = await transferOf(context, { from, to, amount, date });
+    const between = transferOf(context, { from, to, amount, date });
     if (!between.ok) return between;
     const settlement = await context.newId("payment");
     const fact = await context.fact("payment");
@@ -83,7 +83,7 @@ export function addForgiveness(
   writing: WriteOptions,
 ): Promise<Result<WriteResult>> {
   return recordEntry(database, group, writing, async (context) => {
-    const between = await transferOf(context, { from: debtor, to: creditor, amount, date });
+    const between = transferOf(context, { from: debtor, to: creditor, amount, date });
     if (!between.ok) return between;
     const { from, to, ...rest } = between.value;
     const event: Event = {
@@ -98,12 +98,12 @@ export function addForgiveness(
   });
 }
 
-async function transferOf(context: WriteContext, told: Omit<PayInput, "group">) {
+function transferOf(context: EntryContext, told: Omit<PayInput, "group">) {
   const from = context.find(told.from);
   if (!from.ok) return from;
   const to = context.find(told.to);
   if (!to.ok) return to;
-  const amount = await readGroupAmount(told.amount, context);
+  const amount = readAmount(told.amount, context);
   if (!amount.ok) return amount;
   const date = readDay(told.date, context);
   if (!date.ok) return date;

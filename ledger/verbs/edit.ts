@@ -8,7 +8,7 @@ import { findPast } from "./past.ts";
 import { readPayers, readSplit } from "./portions.ts";
 import { type Amount, readAmount } from "./read-amount.ts";
 import { readDay } from "./read-day.ts";
-import type { WriteContext } from "./record-entry.ts";
+import type { EntryContext } from "./record-entry.ts";
 import { recordEntry } from "./record-entry.ts";
 import { amended, type Content, type Expense, isExpense, renewed, reversalOf } from "./revise.ts";
 import { restoredId } from "./seeded-ids.ts";
@@ -38,8 +38,8 @@ export function editEntry(
 
 type Changes = Omit<EditInput, "group" | "entry">;
 
-function contentOf(event: Expense, changes: Changes, context: WriteContext): Result<Content> {
-  const total = totalOf(event.total, changes);
+function contentOf(event: Expense, changes: Changes, context: EntryContext): Result<Content> {
+  const total = totalOf(event.total, changes, context);
   if (!total.ok) return total;
   const paidBy = payersOf(event, total.value, { changes, context });
   if (!paidBy.ok) return paidBy;
@@ -59,12 +59,12 @@ function contentOf(event: Expense, changes: Changes, context: WriteContext): Res
 }
 
 /** Returns the edited total. An amount without a currency keeps the old one. */
-function totalOf(before: Amount, { amount }: Changes): Result<Amount> {
+function totalOf(before: Amount, { amount }: Changes, context: EntryContext): Result<Amount> {
   if (amount === undefined) return done(before);
-  return readAmount(amount, { currencies: [before.currency] });
+  return readAmount(amount, { ...context, preferred: before.currency });
 }
 
-type Given = { readonly changes: Changes; readonly context: WriteContext };
+type Given = { readonly changes: Changes; readonly context: EntryContext };
 
 function payersOf(
   { paidBy, total: before }: Expense,
@@ -107,7 +107,7 @@ function isSame(one: Amount, other: Amount): boolean {
 async function movedAnew(
   event: Event,
   { title, paid, for: shared, ...changes }: Changes,
-  context: WriteContext,
+  context: EntryContext,
 ): Promise<Result<readonly Event[]>> {
   if (!("amount" in event)) {
     return failed("taken_back", "this entry is a reversal: undo it, then edit the restored entry");
@@ -115,7 +115,7 @@ async function movedAnew(
   if (title !== undefined || paid !== undefined || shared !== undefined) {
     return failed("no_expense", "only the amount and date of a payment can be edited");
   }
-  const amount = totalOf(event.amount, changes);
+  const amount = totalOf(event.amount, changes, context);
   if (!amount.ok) return amount;
   const date = readDay(changes.date ?? event.date, context);
   if (!date.ok) return date;

@@ -92,6 +92,15 @@ export async function membersOf(session: Session, group: string): Promise<readon
   });
 }
 
+/** Reads the currencies in which the group has ever had a balance. */
+export async function currenciesOf(session: Session, group: string): Promise<readonly string[]> {
+  const rows = await session.query(
+    "select currency::text from balances where group_id = $1::uuid",
+    [group],
+  );
+  return [...new Set(rows.map((row) => textOf(row, "currency")))].sort();
+}
+
 function named(row: Parameters<typeof textOf>[0]): Named {
   return { id: textOf(row, "id"), name: textOf(row, "name") };
 }

@@ -16,6 +16,8 @@ export type Amount = { readonly currency: string; readonly minor: Minor };
 export type AmountContext = {
   /** The currencies in use, which settle a bare number or a symbol such as `$`. */
   readonly currencies: readonly string[];
+  /** The currency that takes precedence wherever it fits, such as that of an edited entry. */
+  readonly preferred?: string | undefined;
   /** Receives a sentence if the amount was accepted but may not be what the user meant. */
   readonly warn?: ((warning: string) => void) | undefined;
 };
@@ -56,7 +58,7 @@ export function readAnyAmount(text: string, context: AmountContext): Result<Amou
 function currencyOf(
   marks: readonly string[],
   text: string,
-  { currencies, warn }: AmountContext,
+  { currencies, preferred, warn }: AmountContext,
 ): Result<string> {
   const refusal = (problem: string): Result<never> => failed("amount", problem, text);
   const unknown = marks.find((it) => !currencySymbols.has(it) && exponentOf(it) === undefined);
@@ -65,6 +67,9 @@ function currencyOf(
   }
   const [first = currencies, ...others] = marks.map((it) => currencySymbols.get(it)?.codes ?? [it]);
   const possible = first.filter((code) => others.every((codes) => codes.includes(code)));
+  if (preferred !== undefined && (marks.length === 0 || possible.includes(preferred))) {
+    return done(preferred);
+  }
   const used = possible.filter((code) => currencies.includes(code));
   const candidates = used.length > 0 ? used : possible;
   const [only, second] = candidates;

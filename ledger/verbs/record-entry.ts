@@ -19,11 +19,12 @@ import { entryText, logOf } from "./entries.ts";
 import type { Guessing } from "./find-name.ts";
 import { findName } from "./find-name.ts";
 import type { KnownGroup } from "./groups.ts";
-import { findGroup } from "./groups.ts";
+import { currenciesOf, findGroup } from "./groups.ts";
 import { checkPresence, checkWriteOff, formerMemberWarnings } from "./mistakes.ts";
 import { plainWords } from "./plain-words.ts";
 import type { Find } from "./portions.ts";
 import { previewing, type Summary } from "./preview.ts";
+import type { AmountContext } from "./read-amount.ts";
 import { idsFrom } from "./seeded-ids.ts";
 
 /** The context in which a verb builds its events. */
@@ -39,7 +40,10 @@ export type WriteContext = {
   readonly today: string;
 };
 
-type EventsOf = (context: WriteContext) => Promise<Result<readonly Event[]>>;
+/** The context of a verb that reads an amount. */
+export type EntryContext = WriteContext & AmountContext;
+
+type EventsOf = (context: EntryContext) => Promise<Result<readonly Event[]>>;
 
 /**
  * Records and delivers a group's events atomically, and returns their log entries. A preview is rolled back. A
@@ -55,13 +59,16 @@ export function recordEntry(
     const found = await findGroup(session, group, guessing);
     if (!found.ok) return found;
     const context = await lockedContext(session, found.value, { writing, guessing });
-    const events = await eventsOf(context);
+    const doubts: string[] = [];
+    const currencies = await currenciesOf(session, found.value.id);
+    const events = await eventsOf({ ...context, currencies, warn: (it) => doubts.push(it) });
     if (!events.ok) return events;
     const present = checkPresence(events.value, context.group);
     if (!present.ok) return present;
     const written = await applyEvents(context, events.value);
     if (!written.ok) return written;
-    const summary = summaryOf(written.value, context.group);
+    const { warnings, ...described } = summaryOf(written.value, context.group);
+    const summary = { ...described, warnings: [...doubts, ...warnings] };
     const writeOff = events.value.at(-1);
     if (writeOff?.type !== "write_off.recorded" || written.value.isRetry) return done(summary);
     const checked = checkWriteOff(writeOff, written.value.book, context.group);
