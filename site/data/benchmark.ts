@@ -24,6 +24,8 @@ export function shownBenchmark(): Benchmark {
 
 /** The comparisons with other tools that open the page, in order. Ids without a result are left out. */
 const headlineIds = [
+  "admission/postgres-hot-1000",
+  "admission/postgres-uniform-1000",
   "interleaving/race-outbox",
   "ledger/append-transfer-1",
   "ledger/append-transfer-8",

@@ -78,6 +78,6 @@ describe("over plain http, as in a network of one's own", () => {
   ] as const)("%s says why it can't: %s", async ([address, label]) => {
     await page.goto(`${host.origin.replace("127.0.0.1", "lan.test")}${base}${address}`);
     await page.locator("main").getByRole("button", { name: label }).first().press("Enter");
-    await page.locator("main").getByText("This page came over plain http").waitFor();
+    await page.locator("main").getByText("This page was loaded over plain http").waitFor();
   });
 });

@@ -159,7 +159,7 @@ test("a scenario runs here: the published bytes, then an edit that mends and one
   const properties = source("lost-update/account.properties.bosatsu");
   const hostile = properties.replaceAll("no withdrawal", "<img src=x>");
   await write("account.properties.bosatsu", hostile);
-  await run("Broken: <img src=x> is lost.");
+  await run("Violated: <img src=x> is lost.");
   expect(await bench.locator("img").count()).toBe(0);
 });
 
@@ -221,8 +221,8 @@ test("the address carries demo, edits and step to another page", async () => {
 
 test.each([
   ["#i9:demo=interleaving/lost-update", "another version"],
-  ["#i1:demo=interleaving/lost-update&apart.json=<img src=x onerror=alert(1)>", "damaged"],
-  ["#i1:demo=none", "damaged"],
+  ["#i1:demo=interleaving/lost-update&apart.json=<img src=x onerror=alert(1)>", "malformed"],
+  ["#i1:demo=none", "malformed"],
 ])(
   "an address that is not one of ours, %s, is told of and does nothing",
   async (fragment, message) => {

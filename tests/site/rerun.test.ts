@@ -98,7 +98,7 @@ describe("a run repeated by something else", () => {
     );
     const said = await textOf(await press(runPage), "bad");
     expect(applied()).toBeGreaterThan(0);
-    expect(said).toMatch(/other bytes than the published admission\.json/);
+    expect(said).toMatch(/differs from the published admission\.json/);
     expect(said).toMatch(/starting at byte \d+/);
     expect(said).toContain(
       'At /schema: published "yichus.admission/1", here "yichus.admission/9".',
@@ -122,7 +122,7 @@ describe("a run repeated by something else", () => {
       await route.fulfill({ response, body });
     });
     const said = await textOf(await press(runPage), "bad");
-    expect(said).toContain("What this host serves as admission.json is not what the build made.");
+    expect(said).toContain("The admission.json that this host serves does not match the build.");
   });
 
   test("with another input on the host, the result differs, and the input is named", async () => {
@@ -135,7 +135,7 @@ describe("a run repeated by something else", () => {
     expect(said).toContain(
       "What this host serves as batch-sample.json is not what the build made.",
     );
-    expect(said).toContain("other bytes than the published admission.json");
+    expect(said).toContain("differs from the published admission.json");
   });
 });
 
