@@ -45,6 +45,7 @@ describe("by keyboard alone", () => {
 
   test("the admission demo: every control with the editor open, which lets go again", async () => {
     await open("en/demos/admission/");
+    await page.locator("admission-workbench input[value=generated]").press("Space");
     await page.locator("admission-workbench button[data-does=editor]").press("Enter");
     await page.locator("admission-workbench .cm-content").waitFor();
     const { stops, ...rest } = await walk(page, "admission-workbench");

@@ -132,9 +132,7 @@ describe("a run repeated by something else", () => {
       await route.fulfill({ response, body });
     });
     const said = await textOf(await press(runPage), "bad");
-    expect(said).toContain(
-      "What this host serves as batch-sample.json is not what the build made.",
-    );
+    expect(said).toContain("The batch-sample.json that this host serves does not match the build.");
     expect(said).toContain("differs from the published admission.json");
   });
 });

@@ -1,6 +1,7 @@
 import { workbenchWords } from "../../i18n/workbench-words.ts";
 import { pageLanguage, partOf } from "../widget/define.ts";
 import { fill } from "../widget/elements.ts";
+import { updateRecipeFields } from "./recipe-fields.ts";
 import { ranges, type Settings, wholeIn } from "./settings.ts";
 
 /** Access to the form. The settings live only in its inputs. */
@@ -24,7 +25,7 @@ export function controlsIn(host: HTMLElement): Controls {
   const choice = (value: string) =>
     partOf<HTMLInputElement>(host, `input[name="batch"][value="${value}"]`);
   const showRecipe = () => {
-    partOf<HTMLFieldSetElement>(host, ".recipe").disabled = !choice("generated").checked;
+    updateRecipeFields(host);
     fill(partOf(host, "output"), `${input("hotShare").value} %`);
   };
   const invalid = () =>

@@ -1,5 +1,6 @@
 import { defineWidget } from "../widget/define.ts";
 import { lazy, preload } from "../widget/load.ts";
+import { updateRecipeFields } from "./recipe-fields.ts";
 
 /**
  * `<admission-workbench data-plan="…">` holds the controls of the admission demo. Their code loads when they
@@ -22,6 +23,8 @@ defineWidget("admission-workbench", (host) => {
   for (const type of ["input", "change", "click"]) {
     host.addEventListener(type, (event) => void load().then(() => replay(event)), { signal });
   }
+  // The next Tab must reach the fields even if the workbench has not loaded yet.
+  host.addEventListener("change", () => updateRecipeFields(host), { signal });
   if (/^#w\d+:/.test(location.hash)) void load();
 });
 
