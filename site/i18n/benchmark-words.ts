@@ -58,6 +58,7 @@ const en = {
   reasons: {
     "no-pgledger": "PGLEDGER was not set to a pgledger checkout",
     "no-server": "PostgreSQL was not installed",
+    "no-isolationtester": "isolationtester was not installed",
     "no-pgbench": "pgbench was not installed",
     "no-browser": "no browser was installed",
     "no-spin": "SPIN or a C compiler was not installed",
@@ -153,6 +154,7 @@ const ja: BenchmarkWords = {
   reasons: {
     "no-pgledger": "PGLEDGER に pgledger のチェックアウトが指定されていなかった",
     "no-server": "マシンに PostgreSQL がなかった",
+    "no-isolationtester": "マシンに isolationtester がなかった",
     "no-pgbench": "マシンに pgbench がなかった",
     "no-browser": "マシンにブラウザーがなかった",
     "no-spin": "マシンに SPIN または C コンパイラーがなかった",

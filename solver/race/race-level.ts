@@ -1,13 +1,13 @@
 import type { RaceEnd, RaceLevel } from "@receipts/formats/solver/race.ts";
 import { exploreClasses, Surprise } from "./explore/classes.ts";
 import { exploreEach } from "./explore/each-order.ts";
-import type { Comparer, Explored, Graph, Run } from "./explore/graph.ts";
+import { type Comparer, type Explored, type Graph, hasBroken, type Run } from "./explore/graph.ts";
 import { columnKey, compareTurns, hasMore, hasParts, type Varying } from "./explore/varying.ts";
 import { earlyReportRuns } from "./limits.ts";
 import { Undecided } from "./problem.ts";
-import { type RanOrder, runOrder } from "./run/run-order.ts";
+import { type RanOrder, runOrder, type TakenTurn } from "./run/run-order.ts";
 import type { Call } from "./run/side.ts";
-import { implicitAnswer } from "./run/take-turn.ts";
+import { implicitAnswer, implicitText } from "./run/take-turn.ts";
 import type { World } from "./run/world.ts";
 import { sqlStateOf } from "./sql-state.ts";
 
@@ -48,7 +48,7 @@ export type ExploredLevel = Explored & {
 type Progress = {
   runs: number;
   hasAutocommit: boolean;
-  isBroken: boolean;
+  hasSplit: boolean;
   isReduced: boolean;
   isReported: boolean;
   readonly notes: Set<string>;
@@ -63,19 +63,26 @@ export async function raceLevel(
   const progress: Progress = {
     runs: 0,
     hasAutocommit: false,
-    isBroken: false,
+    hasSplit: false,
     isReduced: options.isEach !== true,
     isReported: false,
     notes: new Set(),
   };
   maskLogNumbers(world, options.varying);
   const first = await explorePass(world, calls, { ...options, splits: false }, progress);
-  const isOpen = progress.hasAutocommit && !progress.isBroken && first.undecided === undefined;
-  const overlap = isOpen
+  const isOpen = progress.hasAutocommit && !hasBroken(first.graph) && first.undecided === undefined;
+  const second = isOpen
     ? await explorePass(world, calls, { ...options, splits: true }, progress)
     : undefined;
-  const { runs, notes, isBroken } = progress;
-  return { ...first, runs, overlap, notes: [...notes], isBroken };
+  // Without footprints, only the second pass shows whether the autocommit statements write.
+  const overlap = progress.hasSplit || isInconclusive(second) ? second : undefined;
+  const { runs, notes } = progress;
+  const isBroken = hasBroken((overlap ?? first).graph);
+  return { ...first, runs, overlap, notes: [...notes].sort(), isBroken };
+}
+
+function isInconclusive(pass: Explored | undefined): boolean {
+  return pass !== undefined && (pass.undecided !== undefined || hasBroken(pass.graph));
 }
 
 /** The numbers that a sequence gives to the rows of a log table depend on their order, which does not matter. */
@@ -142,18 +149,25 @@ function runnerOf(
     if (hasFootprints && (ran.wasFull || world.isCodeChanged())) throw new NotReducible();
     const { able, turns } = ran;
     progress.hasAutocommit ||= turns.some(({ seen }) => seen?.autocommits);
-    const hasTimeout = turns.some(({ seen }) => seen?.hazards.has("other timeout"));
-    if (hasTimeout) progress.notes.add(timeoutNote);
+    progress.hasSplit ||= turns.some(({ statement }) => statement.text === implicitText);
+    for (const turn of turns) for (const note of notesOn(turn, calls)) progress.notes.add(note);
     if (ran.stuck.length > 0) onStuck?.(ran.stuck);
     const broken = ran.stuck.length > 0 ? [] : [...(await judge(withoutImplicitCommits(ran)))];
-    progress.isBroken ||= broken.length > 0 || ran.stuck.length > 0;
     const end = { broken, ends: ran.ended.map(endOf) };
     return { able, turns, end, doesRuleReadIds: world.marks.areIdsObserved };
   };
 }
 
-const timeoutNote =
-  "A statement or transaction timeout is set. Interleavings in which it expires were not explored.";
+/** Returns what a turn did that is not explored. */
+function notesOn({ who, seen }: TakenTurn, calls: readonly Call[]): readonly string[] {
+  const timeout =
+    "A statement or transaction timeout is set. Interleavings in which it expires were not explored.";
+  const compound = `${calls[who]?.name} sends a query text that runs several statements as one step. Other calls were not tried between them.`;
+  return [
+    ...(seen?.hazards.has("other timeout") ? [timeout] : []),
+    ...(seen?.isCompound ? [compound] : []),
+  ];
+}
 
 /** Removes the answers that the calls did not receive. */
 function withoutImplicitCommits(ran: RanOrder): RanOrder {

@@ -42,6 +42,7 @@ export const absenceSchema = z.strictObject({
   why: z.enum([
     "no-server",
     "no-pgbench",
+    "no-isolationtester",
     "no-pgledger",
     "no-browser",
     "no-spin",

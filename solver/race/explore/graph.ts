@@ -1,4 +1,5 @@
 import type { RaceEnd } from "@receipts/formats/solver/race.ts";
+import { isBroken } from "@receipts/formats/solver/race-walk.ts";
 import type { TakenTurn } from "../run/run-order.ts";
 
 /** The turns that are possible from a state. Orders that differ by swaps of independent turns may share it. */
@@ -42,3 +43,13 @@ export type Run = (
   choose: (turn: number, able: readonly number[]) => number,
   known: readonly TakenTurn[],
 ) => Promise<Ran>;
+
+/** Returns whether an order of a graph is broken. */
+export function hasBroken(graph: Graph): boolean {
+  const nodes = new Set([graph]);
+  for (const { turns, end } of nodes) {
+    if (end !== undefined && isBroken(end)) return true;
+    for (const { next } of turns) nodes.add(next);
+  }
+  return false;
+}

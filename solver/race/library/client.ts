@@ -6,7 +6,12 @@ import type { Driver } from "./application-driver.ts";
 export type Callback = (error: unknown, ...results: readonly unknown[]) => void;
 
 /** Settings that reach no server, for a library that copies them into a connection of its own. */
-export const noServer = { host: "/dev/null/use-the-pool-of-the-race", port: 5432, ssl: false };
+export const noServer = {
+  host: "/dev/null/use-the-pool-of-the-race",
+  port: 5432,
+  ssl: false,
+  sslnegotiation: "postgres" as const,
+};
 
 /** The fields that `pg` reads from a query. They may be getters of a class, as in SQL template tags. */
 const queryFields = ["text", "values", "name", "rowMode", "types", "queryMode", "binary"];

@@ -107,6 +107,8 @@ async function attemptOrder(
     failure: undefined,
   };
   const watch = watchOrder(order, hasFootprints);
+  // The rows of a locked table are known only if the turns before the lock were observed.
+  const unobserved = known.some(({ seen }) => seen?.hidesRows) ? [] : known;
   const turns: TakenTurn[] = [];
   try {
     await untilQuiet(order);
@@ -120,7 +122,7 @@ async function attemptOrder(
       const request = side === undefined ? undefined : nextRequest(side);
       if (side === undefined || request === undefined)
         throw new Error(`${who} can't go after ${turns.length} turns`);
-      const earlier = known[turns.length];
+      const earlier = unobserved[turns.length];
       const seen = await (earlier === undefined
         ? watch.takeSeen(side, request)
         : watch.takeUnseen(side, request, earlier));

@@ -23,7 +23,8 @@ export function kindOf(text: string): TextKind {
   const bare = bareText(text).replace(/[\s;]+$/, "");
   // A backslash before a quote ends the string or not, depending on a setting.
   const isAmbiguous = /\*\/|['$]\w*\$|'/.test(bare) || (text.includes("\\'") && text.includes(";"));
-  if (isAmbiguous || bare.includes(";")) return "other";
+  const hasNestedComment = /\/\*(?:(?!\*\/)[\s\S])*\/\*/.test(text);
+  if (isAmbiguous || hasNestedComment || bare.includes(";")) return "other";
   return kinds.find(([, pattern]) => pattern.test(bare))?.[0] ?? "other";
 }
 
@@ -33,6 +34,21 @@ export function bareText(text: string): string {
     .replace(quoted, (match) => (/^(?:--|\/\*)/.test(match) ? " " : " ? "))
     .trim()
     .toLowerCase();
+}
+
+/** Returns whether a text runs several queries, or code that may, with no chance for another side in between. */
+export function isCompound(text: string, isAutocommit: boolean): boolean {
+  const statements = bareText(text)
+    .split(";")
+    .map((each) => each.trim());
+  const queries = statements.filter((each) => kindOf(each) === "query");
+  const isCommitted =
+    queries.length > 0 && statements.some((each) => /^(?:commit|end)\b/.test(each));
+  const isCode = statements.some((each) => /^(?:do|call|execute)\b/.test(each));
+  const opens = /^(?:begin|start)\b/.test(statements[0] ?? "");
+  return (
+    queries.length > 1 || isCommitted || (isAutocommit && !opens && (isCode || queries.length > 0))
+  );
 }
 
 const literal = new RegExp(

@@ -35,7 +35,7 @@ export type Order = {
 };
 
 /** The text and the answer of the commit of an autocommit statement, where it is a turn of its own. */
-const implicitText = "commit -- autocommit";
+export const implicitText = "commit -- autocommit";
 export const implicitAnswer: SessionAnswer = { done: "COMMIT", columns: undefined, rows: [] };
 
 /** A session that ran in a turn. */

@@ -4,6 +4,7 @@ import type { Hazard, Hazards } from "./hazards.ts";
 import { type Lock, type Probe, probeSession } from "./locks.ts";
 import type { Session, SessionAnswer } from "./session.ts";
 import type { Request, Side } from "./side.ts";
+import { isCompound, kindOf } from "./sql-text.ts";
 import { type Actor, look, type Order, takeTurn, trailOf } from "./take-turn.ts";
 import type { Tables } from "./world.ts";
 
@@ -17,6 +18,10 @@ export type Seen = {
   readonly resumes: boolean;
   /** Whether a query in autocommit mode ran, and may have written. */
   readonly autocommits: boolean;
+  /** Whether a table is locked against readers after the turn, so that its rows cannot be read. */
+  readonly hidesRows: boolean;
+  /** Whether the turn's text has several statements, or a write and its commit, that cannot be separated. */
+  readonly isCompound: boolean;
   /** The tables before and after, where a transaction may have ended. */
   readonly committed: { readonly before: Tables; readonly after: Tables } | undefined;
 };
@@ -55,11 +60,12 @@ export function watchOrder(order: Order, hasFootprints: boolean): Watch {
       const before = locks ?? (await look(order));
       if (locks === undefined) tables = await world.readTables(tables, before);
       const baseline = hasFootprints ? await baselineOf(order, request.session) : undefined;
+      const isAutocommit = request.session.state() === "none";
       const bystanders = order.sides.map(progressOf);
       sendWith(hasFootprints, hasFootprints);
       const after =
         (await takeTurn(order, side, request)) ??
-        locksFromProbe(order, request.session, before) ??
+        locksWithoutAsking(order, request.session, before) ??
         (await look(order));
       locks = after;
       const actors = [...order.turn.acted];
@@ -88,6 +94,7 @@ export function watchOrder(order: Order, hasFootprints: boolean): Watch {
           bystanders[each.place] !== progressOf(each) &&
           !actors.some(([, actor]) => actor.side === each.place),
       );
+      const { text } = request.query;
       const earlier = tables;
       const mayCommit = actors.some(
         ([session, { running }]) => session.state() !== "open" || running.kind === "other",
@@ -101,6 +108,8 @@ export function watchOrder(order: Order, hasFootprints: boolean): Watch {
         hazards: new Set<Hazard>(footprints.flatMap(({ hazards }) => [...hazards])),
         resumes: actors.length > 1,
         autocommits: actors.some(([session, actor]) => mayHaveAutocommitted(session, actor)),
+        hidesRows: after.some(({ mode }) => mode === "AccessExclusiveLock"),
+        isCompound: kindOf(text) === "other" && isCompound(text, isAutocommit),
         committed: mayCommit ? { before: earlier, after: tables } : undefined,
       };
     },
@@ -113,15 +122,20 @@ async function baselineOf(order: Order, session: Session): Promise<Probe | undef
   return hasSnapshot ? (probe ?? probeSession(session)) : undefined;
 }
 
-/** Saves a round trip where only one session ran, and its probe already lists its locks. */
-function locksFromProbe(
+/** Saves a round trip where only one session ran, and either its probe lists its locks or it has none left. */
+function locksWithoutAsking(
   order: Order,
   session: Session,
   before: readonly Lock[],
 ): readonly Lock[] | undefined {
-  const { probe } = trailOf(order, session);
-  if (probe === undefined || order.turn.acted.size > 1) return undefined;
-  return [...before.filter(({ process }) => process !== session.process), ...probe.locks];
+  const { acted } = order.turn;
+  const isOwn = ({ process }: Lock) => process === session.process;
+  const hasNone =
+    acted.get(session)?.running.kind === "end" &&
+    !before.some((lock) => isOwn(lock) && lock.kind === "advisory");
+  const own = hasNone ? [] : trailOf(order, session).probe?.locks;
+  if (own === undefined || acted.size > 1) return undefined;
+  return [...before.filter((lock) => !isOwn(lock)), ...own];
 }
 
 function outcomeOf(answer: SessionAnswer | undefined): "answered" | "refused" | "waits" {

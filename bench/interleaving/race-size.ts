@@ -1,0 +1,168 @@
+import { execFileSync, spawnSync } from "node:child_process";
+import { existsSync, readFileSync } from "node:fs";
+import path from "node:path";
+import { findInstallation } from "@receipts/postgres/installations.ts";
+import type pg from "pg";
+import { bundlePrograms } from "../../scripts/programs/kept-bundles.ts";
+import { raceCalls } from "../../solver/race/library/race-calls.ts";
+import type { RaceOfCalls } from "../../solver/race/library/types.ts";
+import { startServer } from "../../solver/race/server/start-server.ts";
+import { type Found, Missing, type Part, paired, type Sample } from "../harness/part.ts";
+import { inTurnsByClock } from "../harness/timing.ts";
+
+const tables = (count: number) =>
+  Array.from(
+    { length: count },
+    (_, at) => `create table t${at} (id serial primary key, name text, n int default 0);
+      insert into t${at} (name) values ('x');`,
+  ).join("");
+
+/** Returns two calls that read a counter, send `between` statements, and write the counter. */
+function counting(between: number, next: (read: number) => string): Omit<RaceOfCalls, "schema"> {
+  const call = (who: string) => async (pool: pg.Pool) => {
+    const db = await pool.connect();
+    await db.query("begin");
+    const { rows } = await db.query("select n from t0 where id = 1");
+    for (let at = 1; at <= between; at += 1) {
+      const read = `select name from t${at} where id = 1`;
+      await db.query(at % 3 === 0 ? `insert into t${at} (name) values ('${who}')` : read);
+    }
+    await db.query(`update t0 set n = ${next(rows[0].n)} where id = 1`);
+    await db.query("commit");
+    db.release();
+  };
+  return {
+    calls: { ana: call("ana"), ben: call("ben") },
+    rule: async (db) => (await db.query("select n from t0")).rows[0].n === 2,
+  };
+}
+
+/** Measures how the cost of `expectNoRace` grows with the calls and with the schema. */
+export const raceSizePart: Part = {
+  name: "race-size",
+  slow: true,
+  roundsMax: 5,
+  figures: [
+    {
+      id: "interleaving/race-ten",
+      title: {
+        en: "runs to decide two correct calls of 10 statements",
+        ja: "10 文の正しい呼び出し二つを判定するまでの実行回数",
+      },
+      unit: "operations",
+      better: "less",
+      reference: { en: "their interleavings", ja: "インターリービングの総数" },
+      target: { of: "value", limit: 150 },
+    },
+    {
+      id: "interleaving/race-ten-lost",
+      title: {
+        en: "runs to find a lost update in two such calls",
+        ja: "同じ呼び出しで更新の消失を見つけるまでの実行回数",
+      },
+      unit: "operations",
+      better: "less",
+      reference: { en: "runs to count all failures", ja: "すべての失敗を数えるまでの実行回数" },
+      target: { of: "value", limit: 20 },
+    },
+    {
+      id: "interleaving/race-tables",
+      title: {
+        en: "one run among 100 untouched tables",
+        ja: "使わないテーブル 100 個がある場合の 1 回の実行",
+      },
+      unit: "ms",
+      better: "less",
+      reference: { en: "the same among 2", ja: "2 個の場合" },
+      target: { of: "ratio", limit: 1.5 },
+    },
+  ],
+  async measure(rounds): Promise<Found> {
+    if (findInstallation() === undefined) throw new Missing("no-server");
+    const { folder, stop } = await startServer();
+    try {
+      const ten = (next: (read: number) => string, first = false) =>
+        raceCalls(folder, { schema: tables(10), ...counting(8, next), first });
+      const lost = (read: number) => String(read + 1);
+      const correct = await ten(() => "n + 1");
+      const [found, counted] = [await ten(lost, true), await ten(lost)];
+      const samples: Sample[] = [];
+      for (let round = 0; round < rounds; round += 1) {
+        samples.push({ value: await runTime(folder, 100), reference: await runTime(folder, 2) });
+      }
+      return {
+        figures: {
+          "interleaving/race-ten": paired([correct.runs], [Number(correct.race.levels[0]?.orders)]),
+          "interleaving/race-ten-lost": paired([found.runs], [counted.runs]),
+          "interleaving/race-tables": samples,
+        },
+      };
+    } finally {
+      await stop();
+    }
+  },
+};
+
+/** Returns the median milliseconds from the start of one run to that of the next. */
+async function runTime(folder: string, untouched: number): Promise<number> {
+  const starts: number[] = [];
+  await raceCalls(folder, {
+    schema: tables(untouched + 1),
+    ...counting(0, () => "n + 1"),
+    before: () => starts.push(performance.now()),
+  });
+  const times = starts.slice(1).map((start, at) => start - (starts[at] ?? 0));
+  return times.sort((one, other) => one - other)[times.length >> 1] ?? 0;
+}
+
+/** Measures the bundled command, which starts its own server, beside PostgreSQL's tester on a running one. */
+export const isolationTesterPart: Part = {
+  name: "isolationtester",
+  slow: true,
+  roundsMax: 3,
+  figures: [
+    {
+      id: "interleaving/race-doctors",
+      title: {
+        en: "`yichus race` on 1,680 interleavings, with the start of its server",
+        ja: "1,680 通りのインターリービングの `yichus race`（サーバーの起動を含む）",
+      },
+      unit: "ms",
+      better: "less",
+      reference: { en: "PostgreSQL's `isolationtester`", ja: "PostgreSQL の `isolationtester`" },
+      target: { of: "ratio", limit: 0.15 },
+    },
+  ],
+  async measure(rounds): Promise<Found> {
+    const installation = findInstallation();
+    if (installation === undefined) throw new Missing("no-server");
+    const tester = ["lib/pgxs", "lib/postgresql/pgxs"]
+      .map((pgxs) =>
+        path.join(installation.postgres, "../..", pgxs, "src/test/isolation/isolationtester"),
+      )
+      .find(existsSync);
+    if (tester === undefined) throw new Missing("no-isolationtester");
+    const bundle = (await bundlePrograms(["yichus"])).get("yichus") ?? "";
+    const file = (kind: string) => path.join(import.meta.dirname, `doctors3.${kind}`);
+    const server = await startServer(installation);
+    const ours = () => {
+      const { stdout } = spawnSync(process.execPath, [bundle, "race", file("sql")], {
+        encoding: "utf8",
+      });
+      if (!stdout.includes("BROKEN in 1260 of 1680"))
+        throw new Error(`yichus race printed: ${stdout}`);
+    };
+    const theirs = () =>
+      execFileSync(tester, [`host='${server.folder}' port=5432 user=postgres dbname=postgres`], {
+        input: readFileSync(file("spec")),
+        stdio: ["pipe", "ignore", "ignore"],
+        env: {},
+      });
+    try {
+      const [values, references] = await inTurnsByClock([ours, theirs], rounds);
+      return { figures: { "interleaving/race-doctors": paired(values, references) } };
+    } finally {
+      await server.stop();
+    }
+  },
+};

@@ -1,0 +1,156 @@
+import type { RaceLevel } from "@receipts/formats/solver/race.ts";
+import fc from "fast-check";
+
+/** A small race. `:n` in a statement stands for the first number that its side last read. */
+export type Program = {
+  readonly level: RaceLevel["level"];
+  readonly sides: readonly (readonly string[])[];
+};
+
+export const programSchema = `
+  create table a (id int primary key, n int not null);
+  create table b (id int primary key, n int not null);
+  create table child (id serial primary key, a int references a on delete cascade);
+  create table late (n int unique deferrable initially deferred, a int references a deferrable initially deferred);
+  create table source (n int not null);
+  create table early (at timestamptz default now(), xid xid8 default pg_current_xact_id());
+  create table exact (at timestamptz default clock_timestamp());
+  insert into a values (1, 0), (2, 0);
+  insert into b values (1, 0);
+  insert into child (a) values (2);
+  create view sums as select (select sum(n) from a) + (select sum(n) from b) as n;
+  create function copy() returns trigger language plpgsql as
+    $$ begin update b set n = n + new.n where id = 1; return new; end $$;
+  create trigger copy after insert on source for each row execute function copy();
+  create function claim(wanted int) returns int language plpgsql as $$
+    begin insert into a values (wanted, 7); return 1;
+    exception when unique_violation then return 0; end $$;
+  create function peek() returns int language plpgsql as $$
+    declare found int;
+    begin select n into found from b where id = 1 for update nowait; raise division_by_zero;
+    exception when others then return coalesce(found, -1); end $$;
+  create function wrapped() returns int language sql as 'select claim(2)';
+  create function total() returns int language plpgsql stable as
+    $$ begin return (select sum(n) from b); end $$`;
+
+/** Broken when the rows' times have a certain order. */
+export const programRule = `select coalesce((select min(at) from early) < (select max(at) from exact), true)`;
+
+const basics = [
+  ["select n from a order by id"],
+  ["select n from b"],
+  ["update a set n = :n + 1 where id = 1"],
+  ["update b set n = n * 2 + 1 where id = 1"],
+];
+
+/** Each feature is a list of snippets, and a snippet is one or more statements. */
+export const features: Readonly<Record<string, readonly (readonly string[])[]>> = {
+  "row locks": [
+    ["select n from a where id = 2 for update"],
+    ["select n from a order by id limit 1 for update skip locked"],
+    ["select n from b for share nowait"],
+    ["update a set n = total() + 3"],
+    ["select n from sums"],
+  ],
+  savepoints: [
+    ["savepoint s", "update a set n = 5 where id = 1", "rollback to s"],
+    ["savepoint s", "select n from b for update", "release s"],
+    ["savepoint s", "insert into a values (2, 1)", "rollback to s"],
+  ],
+  exceptions: [
+    ["select claim(3)"],
+    ["select wrapped()"],
+    ["select peek()"],
+    ["delete from a where id = 2"],
+    ["select 1 / :n"],
+  ],
+  triggers: [["insert into source values (:n + 1)"], ["select count(*) from source"]],
+  "foreign keys": [
+    ["insert into child (a) values (1) returning id"],
+    ["delete from a where id = 1"],
+    ["insert into late values (1, 1)"],
+    ["select count(*) from child"],
+  ],
+  upserts: [
+    ["insert into b values (2, 1) on conflict (id) do update set n = b.n + 1 returning n"],
+    ["insert into b values (2, :n) on conflict do nothing"],
+    ["merge into b using a on a.id = b.id when not matched then insert values (a.id, a.n)"],
+    ["select nextval('child_id_seq')"],
+  ],
+  "advisory locks": [
+    ["select pg_advisory_xact_lock(1)"],
+    ["select pg_try_advisory_xact_lock(1)::int"],
+    ["select pg_advisory_lock(1)", "select pg_advisory_unlock(1)"],
+  ],
+  "table locks": [
+    ["lock table b"],
+    ["lock table a in share mode"],
+    ["update b set n = 9; commit; begin"],
+    ["commit and chain"],
+  ],
+  clocks: [
+    ["insert into early default values"],
+    ["insert into exact default values"],
+    ["select count(*) from exact where at < now()"],
+    ["select count(*) from early where xid < pg_snapshot_xmin(pg_current_snapshot())"],
+  ],
+  DDL: [
+    ["truncate b"],
+    ["create unique index on a (n, id)"],
+    ["alter table b add check (n < 1) not valid"],
+    ["create or replace function total() returns int language sql as 'select claim(4)'"],
+    ["select total()"],
+  ],
+};
+
+const levels = ["read committed", "repeatable read", "serializable"] as const;
+
+/** A snippet that needs a transaction block. */
+const needsBlock = /^(?:savepoint|lock|commit)|; commit/;
+
+/** Returns programs that mix a feature's snippets with those of one other feature and with plain statements. */
+export function programsWith(feature: string, ordersMax: number): fc.Arbitrary<Program> {
+  // DDL makes every order slow, so it is not mixed into the other features.
+  const others = Object.keys(features).filter((name) => name !== "DDL");
+  return fc.constantFrom(...others).chain((other) => {
+    const snippet = fc.oneof(
+      { arbitrary: fc.constantFrom(...(features[feature] ?? [])), weight: 3 },
+      { arbitrary: fc.constantFrom(...(features[other] ?? [])), weight: 1 },
+      { arbitrary: fc.constantFrom(...basics), weight: 3 },
+    );
+    const side = fc
+      .tuple(
+        fc.array(snippet, { minLength: 1, maxLength: 3 }),
+        fc.constantFrom(
+          "",
+          "begin",
+          "begin",
+          "begin",
+          ...levels.slice(1).map((level) => `begin isolation level ${level}`),
+        ),
+        fc.constantFrom("commit", "commit", "commit", "rollback"),
+      )
+      .map(([snippets, begin, end]) => {
+        const statements = snippets.flat();
+        const isAutocommit = begin === "" && !statements.some((text) => needsBlock.test(text));
+        return isAutocommit ? statements : [begin || "begin", ...statements, end];
+      });
+    const sides = fc
+      .array(side, { minLength: 2, maxLength: 3 })
+      .filter((all) => ordersOf(all) <= ordersMax && ordersOf(all) * 8 > ordersMax);
+    return fc.noBias(fc.record({ level: fc.constantFrom(levels[0], ...levels), sides }));
+  });
+}
+
+/** Returns the number of orders if nothing waits and every autocommit statement takes two turns. */
+function ordersOf(sides: Program["sides"]): number {
+  let [orders, turns] = [1, 0];
+  for (const side of sides) {
+    const count = side[0]?.startsWith("begin") ? side.length - 1 : side.length * 2;
+    for (let own = 1; own <= count; own += 1) {
+      turns += 1;
+      orders = (orders * turns) / own;
+    }
+  }
+  return orders;
+}

@@ -1,0 +1,30 @@
+import { expect, test } from "vitest";
+import { kindOf, replaceLiterals } from "./sql-text.ts";
+
+test.for([
+  ["/* a; b */ SELECT ';', $x$ ; $x$, \";\" -- ;\n;", "query"],
+  ["update t set n = $1", "query"],
+  ["update t set n = 1; commit", "other"],
+  ["select E'\\''; commit", "other"],
+  ["select 1 /* /* */ ' */; commit -- '", "other"],
+  ["set local role app", "quiet"],
+  ["set constraints all immediate", "other"],
+  ["release savepoint s", "release"],
+  ["rollback to s", "other"],
+  ["commit and chain", "other"],
+  ["COMMIT;", "end"],
+  ["-- step: cache", "other"],
+] as const)("the kind of %j is %s", ([text, kind]) => {
+  expect(kindOf(text)).toBe(kind);
+});
+
+test.for([
+  [
+    `select 'a''b', 12, 1234567, 0.5, t1234567, "x" /* id */`,
+    `select ?, 12, ?, ?, t1234567, "x" ?`,
+  ],
+  ['ROLLBACK TO SAVEPOINT "a-1"', "ROLLBACK TO SAVEPOINT ?"],
+  ["savepoint trx12", "savepoint ?"],
+] as const)("the values in %j are replaced to give %j", ([text, shape]) => {
+  expect(replaceLiterals(text, () => "?")).toBe(shape);
+});
