@@ -1,5 +1,5 @@
 /** A statement with the line that it begins on. */
-export type FileStatement = { readonly text: string; readonly line: number };
+type FileStatement = { readonly text: string; readonly line: number };
 
 export type ScriptStatement = FileStatement & {
   /** Its first words outside parentheses, in lower case. */
