@@ -1,9 +1,8 @@
-/** Decodes the few HTML entities that the built pages use. */
+const named: Readonly<Record<string, string>> = { lt: "<", gt: ">", quot: '"', amp: "&" };
+
+/** Decodes numeric character references, and the few named ones that the built pages use. */
 export function decoded(text: string): string {
-  return text
-    .replaceAll("&lt;", "<")
-    .replaceAll("&gt;", ">")
-    .replaceAll("&quot;", '"')
-    .replaceAll("&#39;", "'")
-    .replaceAll("&amp;", "&");
+  return text.replaceAll(/&(?:#(x[0-9a-f]+|\d+)|(\w+));/gi, (entity, code?: string, name = "") =>
+    code === undefined ? (named[name] ?? entity) : String.fromCodePoint(Number(`0${code}`)),
+  );
 }

@@ -16,7 +16,10 @@ export function searchIndex(): AstroIntegration {
           const home = path.join(folder, language);
           const names = (await readdir(home, { recursive: true }))
             .map((name) => name.split(path.sep).join("/"))
-            .filter((name) => name.endsWith("index.html") && !/^(search|hard-use)\//.test(name))
+            .filter(
+              (name) =>
+                name.endsWith("index.html") && !/^(search\/|hard-use\/|runs\/index)/.test(name),
+            )
             .sort();
           const pages = await Promise.all(
             names.map(async (name) => {

@@ -11,7 +11,7 @@ export type SourcePage = {
 };
 
 /** Files that a released page quoted. Their pages stay. */
-const formerlyQuoted = ["ledger/README.md"];
+const formerlyQuoted = ["ledger/README.md", "ledger/migrations/0001_journals_and_postings.sql"];
 
 /** Returns every file that has a page, by path. */
 export async function sourcePages(): Promise<readonly SourcePage[]> {

@@ -41,7 +41,7 @@ function prepare(
 ): void {
   const [title, ...blocks] = tree.children ?? [];
   const body = title?.type === "heading" ? blocks : (tree.children ?? []);
-  tree.children = body.filter(({ type, value }) => !(type === "html" && value?.startsWith("<!--")));
+  tree.children = body.filter((node) => !isComment(node)).map(markOutput);
   walk(tree, (node) => {
     if (node.type !== "code") return undefined;
     const language = node.lang === "js" ? "ts" : node.lang;
@@ -52,6 +52,17 @@ function prepare(
   const text = paragraph === undefined ? "" : textOf(paragraph).replaceAll(/\s+/g, " ");
   const description = /^.*?(?:\.(?= |$)|。)/.exec(text)?.[0] ?? text;
   Object.assign(file.data.astro?.frontmatter ?? {}, { description });
+}
+
+function isComment({ type, value }: TreeNode): boolean {
+  return type === "html" && value?.startsWith("<!--") === true;
+}
+
+/** Wraps a `text output` block in `<div class="output">`, so that it does not look like something to type. */
+function markOutput(node: TreeNode): TreeNode {
+  if (node.type !== "code" || !node.meta?.startsWith("output")) return node;
+  const data = { hName: "div", hProperties: { className: ["output"] } };
+  return { type: "output", data, children: [node] };
 }
 
 function textOf(node: TreeNode): string {

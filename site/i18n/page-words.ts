@@ -14,17 +14,6 @@ const en = {
     description: "How the parts of this project work, and what they cannot promise.",
     lede: "How each part works, what it checks, and what it cannot promise.",
   },
-  search: {
-    description: "Find a page of this site by what it says.",
-    label: "What are you looking for?",
-    needsScript: "Searching needs JavaScript. Without it, here is everything there is.",
-    none: "No page has these words.",
-    some: "Found: #",
-    most: "These are the best #. Add a word to find fewer.",
-    broken: "The index could not be fetched. Try again in a moment.",
-    results: "Results",
-    everything: "Everything on this site",
-  },
   audit: {
     hereTitle: "How the in-browser audit works",
     hereFiles:
@@ -78,17 +67,6 @@ const ja: typeof en = {
   notes: {
     description: "このプロジェクトの各部分の仕組みと、保証できないこと。",
     lede: "各部分がどう動き、何を検証し、何を保証できないかを説明します。",
-  },
-  search: {
-    description: "このサイトのページを検索します。",
-    label: "検索する語",
-    needsScript: "検索にはJavaScriptが必要です。すべてのページの一覧は次のとおりです。",
-    none: "一致するページはありません。",
-    some: "#件見つかりました",
-    most: "上位#件を表示しています。語を追加すると絞り込めます。",
-    broken: "索引を取得できませんでした。少し待って、もう一度試してください。",
-    results: "検索結果",
-    everything: "このサイトにあるもの",
   },
   audit: {
     hereTitle: "ブラウザーで検証する内容",

@@ -7,6 +7,10 @@ export type TreeNode = {
   readonly position?: { readonly start: { readonly line: number; readonly column: number } };
   /** The language of a code block. */
   lang?: string | null | undefined;
+  /** The words after a code block's language. */
+  readonly meta?: string | null | undefined;
+  /** Overrides the element that a Markdown node becomes. */
+  readonly data?: object | undefined;
   attributes?: TreeAttribute[];
   properties?: Record<string, unknown>;
   children?: TreeNode[];

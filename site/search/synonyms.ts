@@ -35,3 +35,21 @@ const others = new RegExp([...adopted.keys()].sort((a, b) => b.length - a.length
 export function withAdoptedTerms(text: string): string {
   return text.replace(others, (word) => adopted.get(word) ?? word);
 }
+
+/** Most manuals exist only in English, so a Japanese term that no page contains is looked up by its English name. */
+export const englishTerms: ReadonlyMap<string, string> = new Map([
+  ["複式簿記", "double-entry"],
+  ["デッドロック", "deadlock"],
+  ["競合状態", "race condition"],
+  ["分離レベル", "isolation level"],
+  ["冪等キー", "idempotency key"],
+  ["精算", "settle up"],
+  ["インポート", "import"],
+  ["エクスポート", "export"],
+  ["バックアップ", "backup"],
+  ["インストール", "install"],
+  ["デプロイ", "deploy"],
+  ["サンドボックス", "sandbox"],
+  ["終了コード", "exit code"],
+  ["ライセンス", "license"],
+]);

@@ -31,6 +31,7 @@ const kinds = [
   ["source", "ja/sources/content/demos/admission/ledger.bosatsu/"],
   ["quick start", "ja/docs/race/"],
   ["untranslated guide", "ja/docs/evenly/commands/"],
+  ["generated reference", "en/docs/reference/receipts/"],
   ["library", "en/library/"],
   ["package", "ja/library/bosatsu/predef/"],
   ["missing", "en/nowhere/"],

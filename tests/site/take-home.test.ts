@@ -53,6 +53,8 @@ async function paste(
       HOME: home,
       PATH: folders.filter((each) => !each.includes("node_modules")).join(path.delimiter),
       npm_config_registry: `${server.origin}/no-registry/`,
+      // The default since npm 12.
+      npm_config_allow_remote: "none",
       npm_config_update_notifier: "false",
     },
     stdio: ["ignore", "pipe", "inherit"],

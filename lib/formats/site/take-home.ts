@@ -5,6 +5,9 @@ import type { Run } from "../engine/manifest.ts";
 
 export const programsTakenHome = ["yichus", "evenly"] as const;
 
+/** Without it, npm 12 and newer refuse to install an archive from a URL. */
+const allowUrls = "--allow-remote=root";
+
 /** Returns the path of a program's package, relative to the site's base. */
 export function programFile(program: string, version: string): string {
   return `programs/${packageFile(program, version)}`;
@@ -31,7 +34,7 @@ export function archiveFile({ id }: Pick<Run, "id">): string {
 
 /** Returns the command that installs a program globally. `place` is the site's base URL, ending in a slash. */
 export function installLine(place: string, program: string, version: string): string {
-  return `npm install --global ${place}${programFile(program, version)}`;
+  return `npm install --global ${allowUrls} ${place}${programFile(program, version)}`;
 }
 
 /**
@@ -45,5 +48,5 @@ export function rerunLine(
 ): string {
   const program = `${place}${programFile(run.command[0], version)}`;
   const archive = `${place}${archiveFile(run)}#${digest.slice(0, 8)}`;
-  return `npx --yes --package=${program} --package=${archive} rerun`;
+  return `npx --yes ${allowUrls} --package=${program} --package=${archive} rerun`;
 }

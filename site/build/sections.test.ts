@@ -1,0 +1,35 @@
+import { expect, test } from "vitest";
+import { sectionsOf } from "./sections.ts";
+
+const page = (body: string) => `<nav>Menu</nav><main><h1>Title</h1>${body}</main>`;
+const textOf = (body: string) => sectionsOf(page(body), "blog/a/").map(({ text }) => text);
+
+test.each([
+  ["adjacent spans", "<p><span>the ticket.</span><span>You</span></p>", "the ticket. You"],
+  [
+    "a caption and a cell",
+    "<table><caption>2026</caption><tr><th>Member</th></tr></table>",
+    "2026 Member",
+  ],
+  ["text before a block", "time<div>beside</div>", "time beside"],
+  ["inline markup", "<p>re<em>run</em> <code>it</code>.</p>", "rerun it."],
+  [
+    "highlighted code",
+    "<pre><span>pg_snapshot</span><span>_xmin</span>(&#x3C;a&gt;)</pre>",
+    "pg_snapshot_xmin(<a>)",
+  ],
+  ["a whole source file", '<p>a</p><pre class="numbered">b</pre>', "a"],
+])("the search text of %s has spaces only between words", (_, body, text) => {
+  expect(textOf(body)).toEqual([text]);
+});
+
+test("a redirect, which has no main element, has no sections", () => {
+  expect(sectionsOf("<p>Moved</p>", "a/")).toEqual([]);
+});
+
+test("a third-level heading begins a section only in the documentation", () => {
+  const addresses = (address: string) =>
+    sectionsOf(page('a<h2 id="b">B</h2><h3 id="c">C</h3>'), address).map((it) => it.address);
+  expect(addresses("docs/x/")).toEqual(["docs/x/", "docs/x/#b", "docs/x/#c"]);
+  expect(addresses("blog/x/")).toEqual(["blog/x/", "blog/x/#b"]);
+});

@@ -1,0 +1,115 @@
+import { outlineOf } from "@receipts/formats/site/markdown-outline.ts";
+import { expect, test } from "vitest";
+import { conceptMarkdown } from "./concept-twin.ts";
+import { editUrl, withDownloads, withSiteLinks } from "./links.ts";
+import { pathOfFile } from "./paths.ts";
+import { renderMarkdown } from "./render.ts";
+import { sidebarOf, withUnlistedPages } from "./sidebar.ts";
+
+test.each([
+  ["docs/README.md", "docs"],
+  ["docs/race/quick-start.md", "docs/race"],
+  ["docs/ja/race/quick-start.md", "docs/race"],
+  ["docs/bosatsu/README.md", "docs/bosatsu"],
+  ["docs/race/sql-files.md", "docs/race/sql-files"],
+  ["content/notes/ja/language.mdx", "notes/language"],
+  ["LICENSE", "docs/license"],
+  ["site/README.md", undefined],
+])("the page of %s is %s", (file, path) => {
+  expect(pathOfFile(file)).toBe(path);
+});
+
+test("a page that the index lacks joins the section of its directory, or else the last section", () => {
+  const text = [
+    "# Docs\n\nSee [B](a/b.md).",
+    "## A\n\n- [`One`](a/one.md): continued\n  on this line.",
+    "## Reference\n\n<!-- also docs/made -->\n\n- [Terms](terms.md)",
+    "## Last\n\n- [License](../LICENSE)\n",
+  ].join("\n\n");
+  const index = { file: "docs/README.md", text };
+  const pages = ["a/one", "a/b", "made/c", "new/d"].map((it) => ({
+    file: `docs/${it}.md`,
+    title: it,
+  }));
+  const completed = withUnlistedPages(index, pages);
+  expect(completed).toContain("on this line.\n- [a/b](a/b.md)\n");
+  expect(
+    sidebarOf({ ...index, text: completed }).map(({ title, entries }) => [
+      title,
+      ...entries.map(({ label, path }) => `${label} ${path}`),
+    ]),
+  ).toEqual([
+    ["A", "One docs/a/one", "a/b docs/a/b"],
+    ["Reference", "Terms docs/terms", "made/c docs/made/c"],
+    ["Last", "License docs/license", "new/d docs/new/d"],
+  ]);
+});
+
+test.each([
+  ["[a](../install.md#node)", "https://git.example/r.git", "[a](/docs/install/#node)"],
+  [
+    "[a](../../src/a.ts)",
+    "https://git.example/r.git",
+    "[a](https://git.example/r/blob/HEAD/src/a.ts)",
+  ],
+  ["[`a`](../../src/a.ts)", undefined, "`a`"],
+  ["[a](/schemas/a-1.json)", undefined, "[a](/files/schemas/a-1.json)"],
+  ["[a](#b) [c](https://example.com/) `[d](e.md)`", undefined, undefined],
+])(
+  "the link in %s is rewritten for the site when the repository is %s",
+  (text, repository, linked) => {
+    const source = { file: "docs/race/a.md", text, links: outlineOf(text).links };
+    const page = (path: string) => `/${path}/`;
+    const published = (file: string) => `/files/${file}`;
+    expect(withSiteLinks(source, { page, published, repository })).toBe(linked ?? text);
+  },
+);
+
+test("an install line downloads exactly the published archives that it names", () => {
+  const programs = ["a-1.tgz", "a-b-1.tgz"].map((name) => `https://x.example/programs/${name}`);
+  const lines = ["npm install -D ./a-b-1.tgz pg", "npm install ./build/a-1.tgz"];
+  expect(withDownloads(lines.join("\n"), programs).split("\n")).toEqual([
+    `curl -fL -O ${programs[1]} && ${lines[0]}`,
+    lines[1],
+  ]);
+});
+
+test.each([
+  ["refs/heads/main", "edit/main"],
+  ["refs/pull/1/merge", "blob/HEAD"],
+  [undefined, "blob/HEAD"],
+])("the edit link of a build of %s uses %s", (gitRef, view) => {
+  expect(editUrl("https://git.example/r/", "docs/a.md", gitRef)).toBe(
+    `https://git.example/r/${view}/docs/a.md`,
+  );
+});
+
+test("a rendered page has no title or comment, and keeps digits and double hyphens", async () => {
+  const page = await renderMarkdown(
+    "# T\n\n<!-- x -->\n\nPass --all to `a` 2.5 times. More.\n\n## B\n",
+  );
+  expect(page).toEqual({
+    html: '<p>Pass --all to <code>a</code> 2.5 times. More.</p>\n<h2 id="b">B</h2>',
+    headings: [{ depth: 2, slug: "b", text: "B" }],
+    description: "Pass --all to a 2.5 times.",
+  });
+});
+
+test("only a block that is marked as output is wrapped as output", async () => {
+  const { html } = await renderMarkdown("# T\n\n```text\na\n```\n\n```text output\nb\n```\n");
+  expect(html).toMatch(/^<pre.*>a<.*<\/pre>\n<div class="output"><pre.*>b<.*<\/pre><\/div>$/);
+});
+
+test("the twin of a concept page replaces components outside code blocks, and rejects unknown ones", () => {
+  const parts = {
+    excerpt: (...place: readonly string[]) => place.join(" "),
+    runLink: (run: string) => `Run ${run}`,
+    resolve: (url: string) => `https://x.example/${url.slice(3)}`,
+  };
+  const code = '```mdx\n<Receipt run="a" />\n```';
+  const mdx = ['<Formerly names="a" />', "[b](../b/)", '<Receipt run="a" />', code];
+  expect(
+    conceptMarkdown([...mdx, '<Excerpt file="c.ts" from="d" to="e" />'].join("\n\n"), parts),
+  ).toBe(["[b](https://x.example/b/)", "Run a", code, "```ts\nc.ts d e\n```"].join("\n\n"));
+  expect(() => conceptMarkdown("<Chart of={1} />", parts)).toThrow("has no Markdown form");
+});

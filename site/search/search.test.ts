@@ -1,0 +1,40 @@
+import { expect, test } from "vitest";
+import { excerptAround, finderOf } from "./search.ts";
+
+const find = finderOf(
+  Object.entries({
+    "docs/a/": "Letting a debt go is a write-off.",
+    "docs/b/": "Getting started takes a minute.",
+    "docs/c/": "An entry may double the debt, and double it again in the next entry.",
+    "docs/d/": "A double-entry ledger has a watermark, and many other things besides that one.",
+    "docs/e/": "複式簿記の台帳です。",
+    "docs/f/": "Deploying the site.",
+  }).map(([address, text]) => ({ address, title: "", heading: "", text })),
+);
+
+test.for([
+  ["a word that a page has, and no similar word", "getting", ["b"], [], []],
+  ["a phrase before its scattered words", "double-entry", ["d", "c"], [], []],
+  ["a word that no page has", "ledger vitest", ["d"], ["vitest"], []],
+  ["words that no one section has together", "getting started ledger", ["b"], ["ledger"], []],
+  ["a typo", "wattermark", ["d"], [], ["wattermark"]],
+  ["part of a Japanese phrase", "複式簿記とは", ["e"], [], ["複式簿記とは"]],
+  ["a Japanese term that only an English page has", "デプロイ", ["f"], [], ["デプロイ"]],
+  ["nothing", "zzz", [], ["zzz"], []],
+  ["punctuation alone", "( *", [], [], []],
+] as const)("search reports what it matched for %s", ([, query, pages, dropped, approximate]) => {
+  const found = find(query);
+  expect({
+    ...found,
+    sections: found.sections.map(({ address }) => address.split("/")[1]),
+  }).toEqual({
+    sections: pages,
+    dropped,
+    approximate,
+  });
+});
+
+test("an excerpt begins and ends between words", () => {
+  const text = "alpha bravo charlie delta echo foxtrot golf hotel india juliett";
+  expect(excerptAround(text, "Echo", 24)).toBe("…delta echo foxtrot golf…");
+});

@@ -1,0 +1,159 @@
+import { globSync, readFileSync } from "node:fs";
+import { outlineOf } from "@receipts/formats/site/markdown-outline.ts";
+import { describe, expect, test } from "vitest";
+import { receipts } from "../../engine/command-line.ts";
+import { evenlyInShell } from "../../ledger/shell-commands.ts";
+import type { Command } from "../../lib/command-line/table.ts";
+import { flagText } from "../../lib/command-line/words.ts";
+import { originalOf, pathOfFile } from "../../site/docs/paths.ts";
+import { yichusInShell } from "../../solver/shell-commands.ts";
+import { codeBlocksOf } from "../packages/code-blocks.ts";
+import { base, builtBytes, builtFiles } from "../support/built-site.ts";
+import { openedSite } from "./support/opened-site.ts";
+import { ownTab, sharedTab } from "./support/shared-tab.ts";
+
+const files = new Set(builtFiles());
+const built = (name: string) => builtBytes(name).toString();
+const sources = globSync("docs/**/*.md").sort();
+const translations = sources.filter((file) => file !== originalOf(file));
+const { origin } = new URL(process.env["RECEIPTS_SITE"] ?? "https://receipts.example");
+
+/** Returns the files of this site that a Markdown text links to. */
+function linkedFiles(text: string): string[] {
+  return [...text.matchAll(/\]\((https?:[^)#]*)/g)]
+    .map(([, url = ""]) => url)
+    .filter((url) => url.startsWith(`${origin}${base}`))
+    .map((url) => url.slice(origin.length + base.length).replace(/\/$/, "/index.html"));
+}
+
+describe("the built documentation", () => {
+  const paths = [...files].flatMap(
+    (it) => /^en\/(docs\/.+|notes\/.+)\/index\.html$/.exec(it)?.[1] ?? [],
+  );
+
+  test("has a page of its own for each file in docs/", () => {
+    const own = sources.filter((file) => file === originalOf(file)).map(pathOfFile);
+    expect(["docs", ...paths]).toEqual(expect.arrayContaining(own));
+    expect(new Set(own).size).toBe(own.length);
+  });
+
+  test.each(["en", "ja"])("lists every page once in the %s sidebar", (language) => {
+    const [sidebar = ""] =
+      /<nav class="docs-sidebar".*?<\/nav>/s.exec(built(`${language}/docs/index.html`)) ?? [];
+    const listed = [...sidebar.matchAll(/href="([^"]*)"/g)].map(([, href]) => href);
+    expect(listed.sort()).toEqual(paths.map((path) => `${base}${language}/${path}/`).sort());
+  });
+
+  test("has a Markdown twin of every page in llms.txt, and the twins' links resolve", () => {
+    const twins = linkedFiles(built("llms.txt"));
+    expect(twins.toSorted()).toEqual(paths.map((path) => `en/${path}.md`).sort());
+    const all = [...files].filter((name) => /^(en|ja)\/(docs|notes)\b.*\.md$/.test(name));
+    const linked = new Set(all.flatMap((twin) => linkedFiles(built(twin))));
+    expect(linked).toContain("ja/docs/install.md");
+    expect([...linked].filter((name) => !files.has(name))).toEqual([]);
+  });
+
+  test("marks exactly the untranslated Japanese pages as English", () => {
+    const translated = translations.map(pathOfFile);
+    for (const path of ["docs", ...paths.filter((it) => it.startsWith("docs/"))]) {
+      const html = built(`ja/${path}/index.html`);
+      const marks = ['class="untranslated"', '<article class="prose" lang="en"'];
+      const expected = translated.includes(path) ? [] : marks;
+      expect(
+        marks.filter((mark) => html.includes(mark)),
+        path,
+      ).toEqual(expected);
+    }
+  });
+
+  test.each(["race", "admit", "evenly", "receipts", "receipts/astro"])(
+    "downloads published packages in the first command of %s",
+    (page) => {
+      const [install] = codeBlocksOf(built(`en/docs/${page}.md`));
+      expect(install?.text).toMatch(/^curl .* && npm install .*\n$/);
+      const urls = install?.text.match(/https?:\S+/g) ?? [];
+      const names = urls.map((url) => new URL(url).pathname.slice(base.length));
+      expect(names.filter((name) => !files.has(name))).toEqual([]);
+    },
+  );
+
+  test.for([yichusInShell, evenlyInShell, receipts])(
+    "describes every command and option of $name",
+    (program) => {
+      const sections = built(`en/docs/reference/${program.name}.md`).split("\n## ");
+      const check = ({ name, flags, commands }: Command<never>, above: string): void => {
+        const section = sections.find((it) => it.startsWith(`${above} ${name}\n`));
+        expect(section, name).toBeDefined();
+        for (const [key, flag] of Object.entries(flags)) {
+          expect(section).toContain(flagText(key, flag).replaceAll("|", "\\|"));
+        }
+        for (const below of commands) check(below, `${above} ${name}`);
+      };
+      expect(program.commands.length).toBeGreaterThan(5);
+      for (const command of program.commands) check(command, program.name);
+    },
+  );
+
+  test("links every published JSON Schema from a format reference", () => {
+    const linked = ["yichus", "evenly", "receipts"].flatMap((program) =>
+      linkedFiles(built(`en/docs/reference/${program}-formats.md`)),
+    );
+    expect(linked.sort()).toEqual([...files].filter((name) => name.startsWith("schemas/")));
+  });
+});
+
+test.each(translations.filter((file) => !file.endsWith("README.md")))(
+  "%s has the heading levels and code blocks of its original",
+  (file) => {
+    const shape = (name: string) => {
+      const text = readFileSync(name, "utf8");
+      return [outlineOf(text).headings.map(({ depth }) => depth), codeBlocksOf(text)];
+    };
+    expect(shape(file)).toEqual(shape(originalOf(file)));
+  },
+);
+
+describe("in a browser", () => {
+  const site = openedSite();
+  const freshTab = sharedTab(site);
+
+  test("the copied install line downloads the package from the site that is open", async () => {
+    const page = await freshTab();
+    await page.goto(site.address("en/docs/race/"));
+    await page.getByRole("button", { name: "Copy" }).first().press("Enter");
+    await page.getByRole("status").getByText("Copied").waitFor();
+    const copied = await page.evaluate(() => navigator.clipboard.readText());
+    const [, url = ""] = /^curl -fL -O (\S+) && npm install [^\n]*\.tgz$/.exec(copied) ?? [];
+    expect(url).toBe(site.address("programs/yichus-0.1.0.tgz"));
+  });
+
+  test("the copy button of a transcript copies the command without its output", async () => {
+    const page = await freshTab();
+    await page.goto(site.address("en/demos/admission/"));
+    const transcript = page.locator(".transcript:visible").first();
+    await transcript.getByRole("button", { name: "Copy" }).press("Enter");
+    await transcript.getByText("Copied").waitFor();
+    const copied = await page.evaluate(() => navigator.clipboard.readText());
+    expect(copied).toMatch(/^yichus /);
+    expect(copied).toBe(await transcript.locator("kbd").textContent());
+  });
+
+  test("without scripts, both menus stay in view on a wide screen and collapse on a phone", async () => {
+    const page = await ownTab(site, { javaScriptEnabled: false, reducedMotion: "reduce" });
+    await page.setViewportSize({ width: 1280, height: 800 });
+    await page.goto(site.address("en/docs/race/#next-steps"));
+    const links = [
+      page.locator(".docs-sidebar [aria-current]"),
+      page.locator(".docs-contents a").first(),
+    ];
+    expect((await page.locator("h1").boundingBox())?.y).toBeLessThan(0);
+    for (const link of links) {
+      expect(await link.isVisible()).toBe(true);
+      expect((await link.boundingBox())?.y).toBeGreaterThan(0);
+    }
+    await page.setViewportSize({ width: 390, height: 800 });
+    for (const link of links) expect(await link.isVisible()).toBe(false);
+    await page.getByText("Documentation menu").click();
+    expect(await links[0]?.isVisible()).toBe(true);
+  });
+});
