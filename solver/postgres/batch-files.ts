@@ -7,7 +7,7 @@ import type { Layout } from "../admission/layout/layout.ts";
 import { readQueue } from "../admission/state/queue.ts";
 import type { Source } from "../bosatsu/tree/source.ts";
 import { FaultError, questionFault, sourcesFault } from "../program/fault.ts";
-import { type Entry, entryOf, type Model } from "./model.ts";
+import { type Entry, entryOf, type Model, storedInput } from "./model.ts";
 
 export type BatchFiles = {
   /** The queued operations, then those of the batch, each as it is written to the next queue. */
@@ -37,12 +37,13 @@ export function readBatchFiles(
     queued.set(operation.id, entry);
     operations.set(entry, operation);
   }
+  const contentsOf = (entry: Entry) => `${entry.request.handler} ${storedInput(model, entry)}`;
   const readEach = otherReader(program, batch, { ...layout, requiresIds: true });
   const problem = readEach(batch.text, (operation, faultAt) => {
     const entry = entryOf(model, reader.read(operation, faultAt));
     const twin = queued.get(operation.id);
     if (twin === undefined) operations.set(entry, operation);
-    else if (twin.request.handler !== entry.request.handler || twin.input !== entry.input) {
+    else if (contentsOf(twin) !== contentsOf(entry)) {
       const id = inMessage(operation.id);
       throw faultAt("/id", `the id ${id} belongs to another operation in ${queue?.path}`);
     }

@@ -7,7 +7,7 @@ import type { Connection } from "./connection.ts";
 import { AdmissionError } from "./error.ts";
 import type { IdsTable } from "./ids-table.ts";
 import { decideRows, type JudgeSettings } from "./judge-rows.ts";
-import type { Entry, Model } from "./model.ts";
+import { type Entry, type Model, storedInput } from "./model.ts";
 import { Conflict, transact } from "./retry.ts";
 import { scopeOf } from "./scope.ts";
 import { QueryFailure, type Rows, type Session } from "./session.ts";
@@ -49,7 +49,7 @@ export function commitBatch(target: Target, entries: readonly Entry[]): Promise<
   const keys = new Set(scope.keys);
   return transact(target.connection, async (session, commit) => {
     const { found, records } = await read(session, target, entries, keys);
-    const sorted = byRecord(entries, records);
+    const sorted = byRecord(model, entries, records);
     const { fresh, reused } = sorted;
     const [reuse] = reused.values();
     if (reuse !== undefined && target.failsOnReuse) throw new AdmissionError("operation", reuse);
@@ -59,7 +59,7 @@ export function commitBatch(target: Target, entries: readonly Entry[]): Promise<
       canStore: table.canStore,
     };
     const decided = decideRows(model, fresh, snapshot, target);
-    const writes = isDryRun ? undefined : writeSetOf(decided, fresh, snapshot, table.scale);
+    const writes = isDryRun ? undefined : writeSetOf(decided, fresh, snapshot, target);
     // The server writes while the handlers are replayed. Nothing is committed unless both succeed.
     const writing = writes && ids && write(session, table, ids, writes);
     const { judged, missed } = await beside(writing, decided.replay);
@@ -96,17 +96,20 @@ async function beside<Result>(
 /** Begins the transaction and locks the rows. The ids are read afterwards, to see those of earlier lock holders. */
 async function read(
   session: Session,
-  { table, ids, isDryRun }: Target,
+  { model, table, ids, isDryRun }: Target,
   entries: readonly Entry[],
   keys: ReadonlySet<string>,
 ): Promise<{ readonly found: Rows; readonly records: Rows }> {
   const storable = [...keys].filter(table.canStore);
   const wanted = entries.map(({ request }) => request.id);
-  const [, found = [], records = []] = await session(
+  const reading = session(
     isDryRun ? sql.beginDryRun : sql.begin(entries.length),
     isDryRun ? sql.readRows(table, storable) : sql.lockRows(table, storable),
     ...(ids === undefined ? [] : [sql.readIds(ids, wanted)]),
   );
+  // Uses the time that the server needs.
+  for (const entry of entries) storedInput(model, entry);
+  const [, found = [], records = []] = await reading;
   if (!isDryRun && found.length < storable.length) {
     // The locking statement does not see rows that were inserted while it waited.
     const seen = new Set(found.map(([key]) => key));
@@ -120,6 +123,7 @@ async function read(
 }
 
 function byRecord(
+  model: Model,
   entries: readonly Entry[],
   records: Rows,
 ): Pick<Outcome, "known" | "reused" | "fresh"> {
@@ -132,7 +136,7 @@ function byRecord(
     const { id, handler } = entry.request;
     const [, operation, input] = recorded.get(id) ?? [];
     if (input === undefined) fresh.push(entry);
-    else if (operation === handler && isSameInput(input ?? "null", entry.input)) known.add(entry);
+    else if (operation === handler && isSameInput(input ?? "null", storedInput(model, entry))) known.add(entry);
     else {
       const message = `The id ${inMessage(id)} was already applied with other contents (${operation} ${input}); give this operation a new id.`;
       reused.set(entry, message);

@@ -9,7 +9,6 @@ import type { ReplayOption } from "../admission/replay/orders.ts";
 import { replay } from "../admission/replay/replay.ts";
 import type { Int } from "../bosatsu/evaluate/int.ts";
 import { watchDict } from "../bosatsu/evaluate/native-dict.ts";
-import { orderOfTexts } from "../bosatsu/evaluate/text.ts";
 import { nearNames } from "../bosatsu/resolve/near-names.ts";
 import type { Value } from "../bosatsu/tree/value.ts";
 import { sourceFault } from "../program/fault.ts";
@@ -67,12 +66,12 @@ export function decideRows(
   return { question, decision, replay: replayRows };
 }
 
-/** Returns the balance of each key in scope, in key order. A key without a row gets its default, if any. */
+/** Returns the balance of each key in scope, in order of first use. A key without a row gets its default, if any. */
 function balancesOf({ scope, rows, canStore }: Snapshot): ReadonlyMap<string, Int> {
   const defaultOf = (key: string): Int | undefined =>
     key.trim() !== "" && canStore(key) ? newBalance(scope.program, key) : undefined;
   const balances = new Map<string, Int>();
-  for (const key of [...scope.keys].sort(orderOfTexts)) {
+  for (const key of scope.keys) {
     const balance = rows.get(key) ?? defaultOf(key);
     if (balance !== undefined) balances.set(key, balance);
   }

@@ -22,8 +22,8 @@ export type Entry = {
   readonly request: Request;
   /** The keys that its declaration names. */
   readonly footprint: readonly string[];
-  /** Its input in the canonical form that the ids table stores. */
-  readonly input: string;
+  /** Caches `storedInput`. */
+  input: string | undefined;
 };
 
 /** The longest id, in UTF-8 bytes. An index entry must fit in a third of a page. */
@@ -49,7 +49,7 @@ export function modelOf(compiled: Compiled, isDeclared: boolean): Model {
 }
 
 /** Throws an `AdmissionError` if the id cannot be stored unchanged. */
-export function entryOf({ program, reader }: Model, request: Request): Entry {
+export function entryOf({ program }: Model, request: Request): Entry {
   const { id, handler, input } = request;
   if (id.includes("\0") || !id.isWellFormed() || Buffer.byteLength(id) > idBytesMax) {
     throw new AdmissionError(
@@ -61,6 +61,12 @@ export function entryOf({ program, reader }: Model, request: Request): Entry {
   return {
     request,
     footprint: rows.map(({ key }) => textOf(program.evaluation.call(key, input))),
-    input: JSON.stringify(reader.shown(request)),
+    input: undefined,
   };
+}
+
+/** Returns the operation's input in the canonical form that the ids table stores. */
+export function storedInput({ reader }: Model, entry: Entry): string {
+  entry.input ??= JSON.stringify(reader.shown(entry.request));
+  return entry.input;
 }

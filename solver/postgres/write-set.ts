@@ -2,7 +2,8 @@ import { heldOn } from "../admission/decide/escrow.ts";
 import { add, subtract } from "../bosatsu/evaluate/int.ts";
 import { numberText } from "./column-types.ts";
 import type { DecidedRows, Snapshot } from "./judge-rows.ts";
-import type { Entry } from "./model.ts";
+import { type Entry, type Model, storedInput } from "./model.ts";
+import type { Table } from "./table.ts";
 import type { Applied, Changes, NewRows } from "./statements.ts";
 
 export type WriteSet = {
@@ -16,7 +17,7 @@ export function writeSetOf(
   { question, decision }: DecidedRows,
   entries: readonly Entry[],
   snapshot: Snapshot,
-  scale: number,
+  { model, table: { scale } }: { readonly model: Model; readonly table: Table },
 ): WriteSet | undefined {
   const admitted = entries.filter((_, at) => decision.admitted[at]);
   if (admitted.length === 0) return undefined;
@@ -44,7 +45,7 @@ export function writeSetOf(
   const applied = {
     ids: admitted.map(({ request }) => request.id),
     operations: admitted.map(({ request }) => request.handler),
-    inputs: admitted.map(({ input }) => input),
+    inputs: admitted.map((entry) => storedInput(model, entry)),
   };
   return { applied, changes, created };
 }
