@@ -136,7 +136,8 @@ function byRecord(
     const { id, handler } = entry.request;
     const [, operation, input] = recorded.get(id) ?? [];
     if (input === undefined) fresh.push(entry);
-    else if (operation === handler && isSameInput(input ?? "null", storedInput(model, entry))) known.add(entry);
+    else if (operation === handler && isSameInput(input ?? "null", storedInput(model, entry)))
+      known.add(entry);
     else {
       const message = `The id ${inMessage(id)} was already applied with other contents (${operation} ${input}); give this operation a new id.`;
       reused.set(entry, message);

@@ -35,7 +35,7 @@ export type DecidedRows = Pick<Judged, "question" | "decision"> & {
   readonly replay: () => ReplayedRows;
 };
 
-export type ReplayedRows = {
+type ReplayedRows = {
   readonly judged: Judged;
   /** The keys that a handler looked up and the state lacked. The replay is valid only if they have no row. */
   readonly missed: ReadonlySet<string>;

@@ -27,7 +27,7 @@ export type Entry = {
 };
 
 /** The longest id, in UTF-8 bytes. An index entry must fit in a third of a page. */
-export const idBytesMax = 1000;
+const idBytesMax = 1000;
 
 /** Loads a compiled program. Throws a `FaultError` if its state cannot be a table's column. */
 export function modelOf(compiled: Compiled, isDeclared: boolean): Model {

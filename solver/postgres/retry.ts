@@ -4,10 +4,10 @@ import { AdmissionError } from "./error.ts";
 import { QueryFailure, type Session } from "./session.ts";
 
 /** The most times that a transaction restarts because of other writers. */
-export const conflictsMax = 100;
+const conflictsMax = 100;
 
 /** The most times that a transaction reconnects. The delay doubles from 5 ms, to about 5 s in total. */
-export const reconnectsMax = 10;
+const reconnectsMax = 10;
 
 /** Makes `transact` roll back and start again. */
 export class Conflict extends Error {}

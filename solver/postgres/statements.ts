@@ -6,7 +6,7 @@ import type { Table } from "./table.ts";
 // All the SQL of a batch. Names are quoted identifiers, and keys, ids and amounts are parameters.
 
 /** Milliseconds that a client may hold its locks without sending a statement, plus one per operation. */
-export const idleMsMax = 60_000;
+const idleMsMax = 60_000;
 
 /**
  * Begins the transaction. Read committed lets a statement that waited for a lock see what its holder wrote. The

@@ -3,8 +3,8 @@ import { add, subtract } from "../bosatsu/evaluate/int.ts";
 import { numberText } from "./column-types.ts";
 import type { DecidedRows, Snapshot } from "./judge-rows.ts";
 import { type Entry, type Model, storedInput } from "./model.ts";
-import type { Table } from "./table.ts";
 import type { Applied, Changes, NewRows } from "./statements.ts";
+import type { Table } from "./table.ts";
 
 export type WriteSet = {
   readonly applied: Applied;
