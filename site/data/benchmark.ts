@@ -26,11 +26,13 @@ export function shownBenchmark(): Benchmark {
 const headlineIds = [
   "admission/postgres-hot-1000",
   "admission/postgres-uniform-1000",
+  "interleaving/race-doctors",
   "interleaving/race-outbox",
   "ledger/append-transfer-1",
   "ledger/append-transfer-8",
   "interleaving/outbox-five",
-  "interleaving/seven-different",
+  "manifest/no-change",
+  "manifest/one-change",
 ];
 
 /** Returns the headline figures that the measurement has, and the other figures and the curves by subject. */
