@@ -189,7 +189,7 @@ export async function admit({
     explain ? import("@receipts/formats/solver/admission-sentences.ts") : undefined,
   ]);
   const given = { lints: "error", searchBound: searchBoundDefault, ...options } as const;
-  const declared = sources.some(({ path }) => path.endsWith(".json"))
+  const declared = sources.some(({ path }) => path.toLowerCase().endsWith(".json"))
     ? await (await import("./admission/tables.ts")).tables.programsOf(sources, layout)
     : { sources };
   if (typeof declared === "string") {

@@ -30,7 +30,11 @@ const state = {
 const layout = {
   keyColumn: { takes: "name", about: "the column that contains the keys of the balances" },
   balanceColumn: { takes: "name", about: "the column that contains the balances" },
-  ignoreColumn: { takes: "name", about: "a CSV column that is not read", many: "repeated" },
+  ignoreColumn: {
+    takes: "name",
+    about: 'a CSV column that is not read; "*" is every unknown column of the batch',
+    many: "repeated",
+  },
   scale: {
     takes: "n",
     about: "decimal places of amounts and balances: with 2, 12.50 is 1250 units",

@@ -86,7 +86,7 @@ export async function admit(submission: Submission): Promise<Admitted> {
 /** Replaces a position in the program generated from JSON rules, which the user never sees, with the path. */
 export function withoutGenerated(fault: Fault): Fault {
   const { at, message } = fault;
-  if (at.tag !== "source" || !at.place.path.endsWith(".json")) return fault;
+  if (at.tag !== "source" || !at.place.path.toLowerCase().endsWith(".json")) return fault;
   return { ...fault, at: { tag: "sources" }, message: `${at.place.path}: ${message}` };
 }
 

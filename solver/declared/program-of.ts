@@ -16,7 +16,7 @@ export async function programOf(
   { scale }: Pick<Layout, "scale"> = {},
 ): Promise<GivenFile | string> {
   const { path, text } = source;
-  if (!path.endsWith(".json")) return source;
+  if (!path.toLowerCase().endsWith(".json")) return source;
   const declaration = readDeclaration(text, scale);
   if (typeof declaration === "string") return `${path}:${declaration}.`;
   const wording = { package: "Declared", about: "Generated from JSON rules." };
@@ -36,6 +36,6 @@ export async function programsOf(
 ): Promise<{ readonly sources: readonly GivenFile[]; readonly isDeclared: boolean } | string> {
   const made = await Promise.all(given.map((source) => programOf(source, layout)));
   const sources = made.filter((each) => typeof each !== "string");
-  const isDeclared = given.some(({ path }) => path.endsWith(".json"));
+  const isDeclared = given.some(({ path }) => path.toLowerCase().endsWith(".json"));
   return made.find((each) => typeof each === "string") ?? { sources, isDeclared };
 }

@@ -118,6 +118,12 @@ test.each<[string, Files, string, string]>([
     "account,owner,balance\nann,Ann,150\nbo,,50\n",
   ],
   [
+    "an export with an unnamed index and many columns",
+    { batch: ",Date,Source,Target,(Amount),Fee %\n0,2026-10-01,ann,bo,50,1.5\n" },
+    "--ignore-column *",
+    "account,balance\nann,150\nbo,110\n",
+  ],
+  [
     "an id and a key named total",
     { batch: batchOf("a,ann,total,5", "total,ann,bo,6") },
     "",

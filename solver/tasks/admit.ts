@@ -140,7 +140,7 @@ async function withDeclared(
   sources: readonly Source[],
   { tables: load, scale }: AdmitFlags,
 ): Promise<Declared | string> {
-  const isDeclared = sources.some(({ path }) => path.endsWith(".json"));
+  const isDeclared = sources.some(({ path }) => path.toLowerCase().endsWith(".json"));
   if (load === undefined || !isDeclared) return { sources };
   return (await load()).tables.programsOf(sources, { scale });
 }

@@ -136,14 +136,16 @@ function namesOf(
   { inputs, ignored }: { readonly inputs: Inputs; readonly ignored: readonly string[] },
 ): readonly (string | undefined)[] {
   const skipped = new Set(ignored.map(plainName));
-  const names = heading.map(plainName).map((name) => (skipped.has(name) ? undefined : name));
   const fields = [...inputs.values()].flatMap((struct) => struct.fields);
   const known = new Set(["", "id", "operation", ...fields.map(({ name }) => plainName(name))]);
+  const isIgnored = (name: string): boolean =>
+    skipped.has(name) || (skipped.has("*") && (name === "" || !known.has(name)));
+  const names = heading.map(plainName).map((name) => (isIgnored(name) ? undefined : name));
   const unknown = heading.filter((_, at) => !known.has(names[at] ?? "")).map(inMessage);
   if (unknown.length > 0) {
     throw sourcesFault(
       `${path}: row ${row}: no operation has a field ${unknown.join(" or ")}.`,
-      `Pass ${unknown.map((name) => `--ignore-column ${name}`).join(" ")}, or use a field's name: ${fieldsText(inputs)}.`,
+      `Pass --ignore-column ${unknown.length === 1 ? unknown[0] : '"*"'}, or use a field's name: ${fieldsText(inputs)}.`,
     );
   }
   const repeated = heading.find((_, at) => Boolean(names[at]) && names.indexOf(names[at]) < at);
