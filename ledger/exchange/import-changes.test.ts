@@ -77,6 +77,18 @@ describe("a row that changed since the last import", () => {
     expect((await load(file(november))).out).toBe("Flat: 1 new entry, 0 already imported\n");
   });
 
+  test.each([
+    ["Splitwise", october],
+    [
+      "Spliit",
+      "Date,Description,Category,Currency,Cost,Is Reimbursement,Split mode,Ann,Bea\n2026-10-01,Rent,Rent,EUR,9,No,Evenly,4.5,-4.5",
+    ],
+  ])("is recognised if the first row of a whole %s export moves by a month", async (_, csv) => {
+    const { load } = await emptyLedger();
+    await load(csv);
+    expect((await load(csv.replace("10-01", "11-01"))).err).toContain("looks like a correction");
+  });
+
   test("a deleted row counts until --drop-missing, and again once it is back", async () => {
     const { load, balances } = await emptyLedger();
     const both = file(rent, "2026-10-05,Tea,General,3.00,EUR,-1.00,2.00,-1.00");
@@ -226,6 +238,14 @@ describe("reconciliation", () => {
       expect(status).toBe(1);
       expect(err).toContain("a.csv: row 3: the total is not the sum of the rows");
     }
+  });
+
+  test("an unreadable total does not prevent the import, which says that it was not checked", async () => {
+    const { load } = await emptyLedger();
+    expect(await load(file(rent, ",Total balance,,,EUR,#REF!,0,0"))).toMatchObject({
+      status: 0,
+      err: expect.stringContaining('a.csv: row 3: the total was not checked: "#REF!"'),
+    });
   });
 
   const ramen = (day: number) => `2026-10-0${day},A,General,1000.00,JPY,666.67,-333.33,-333.34`;

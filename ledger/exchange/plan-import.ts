@@ -108,11 +108,10 @@ function coverageOf(file: Export): Coverage {
   const isExpected = ({ isImported, current, versions }: Stored) =>
     isImported && ((versions[0] ?? current)?.day ?? "") >= first;
   const isTableWithoutIds = file.source === "table" && !hasIds(file);
-  const hasTotals = file.sums.some(({ stated }) => stated !== undefined);
   return {
     isExpected,
     isCovered: (stored) =>
-      isTableWithoutIds || isExpected(stored) || (hasTotals && stored.isImported),
+      isTableWithoutIds || isExpected(stored) || (file.isComplete && stored.isImported),
   };
 }
 

@@ -29,11 +29,15 @@ export type Hints = {
 export type Export = {
   /** `table` for a table that evenly exported, and `app` for Splitwise and Spliit. */
   readonly source: "table" | "app";
+  /** Whether the file is a group's whole history, as an export of Spliit or one with totals is. */
+  readonly isComplete: boolean;
   readonly people: readonly string[];
   /** The day of the first row, whatever it says. */
   readonly firstDay: string | undefined;
   readonly entries: readonly Entry[];
   readonly sums: readonly Sums[];
+  /** Rows of totals that cannot be read. They move no money, so they do not prevent the import. */
+  readonly unreadTotals: readonly RowProblem[];
 };
 
 /**
@@ -54,7 +58,9 @@ export function readSplitwise(text: string, hints: Hints = {}): Outcome<Export, 
   const firstDay = days.map((day) => plainDay(day, reading.hints.dates)).find((day) => day);
   const people = layout.people.map(({ name }) => name);
   const source = layout.payers === undefined || layout.spliit !== undefined ? "app" : "table";
-  return done({ source, people, firstDay, ...entries.value });
+  const hasTotals = entries.value.sums.some(({ stated }) => stated !== undefined);
+  const isComplete = hasTotals || layout.spliit !== undefined;
+  return done({ source, isComplete, people, firstDay, ...entries.value });
 }
 
 function dayOrders(days: readonly string[]): ImportProblem {
@@ -63,7 +69,7 @@ function dayOrders(days: readonly string[]): ImportProblem {
 }
 
 type Reading = { readonly layout: Layout; readonly hints: Hints };
-type Rows = Outcome<Pick<Export, "entries" | "sums">, readonly RowProblem[]>;
+type Rows = Outcome<Pick<Export, "entries" | "sums" | "unreadTotals">, readonly RowProblem[]>;
 
 /** Parses the rows. If the decimal separator is ambiguous, the sums decide: misread rows rarely cancel out. */
 function readRows(reading: Reading): Rows {
@@ -78,7 +84,8 @@ function readRows(reading: Reading): Rows {
   }
   const read = ([".", ","] as const).map((each) => rowsWith(each, reading));
   const taken = read.filter((rows) => rows.ok);
-  if (taken.length < 2) return taken[0] ?? read[0] ?? done({ entries: [], sums: [] });
+  if (taken.length < 2)
+    return taken[0] ?? read[0] ?? done({ entries: [], sums: [], unreadTotals: [] });
   return refused(
     table.rows.flatMap(({ row, cells }) => {
       const text = places.map((place) => cells[place] ?? "").find(unclear);
@@ -89,13 +96,13 @@ function readRows(reading: Reading): Rows {
 
 function rowsWith(point: Point, reading: Reading): Rows {
   const { layout } = reading;
-  const { lines, totals, problems } = linesWith(point, reading);
+  const { lines, totals, problems, unreadTotals } = linesWith(point, reading);
   const outcomes = entriesOf(lines, reading);
   const refusals = [...problems, ...outcomes.flatMap((each) => (each.ok ? [] : [each.problem]))];
   if (refusals.length > 0) return refused(refusals.sort((a, b) => a.row - b.row));
   const entries = outcomes.flatMap((each) => (each.ok ? (each.value ?? []) : []));
   const sums = sumsOf(lines, totals, layout.people.length);
-  return done({ entries: entries.sort((a, b) => a.row - b.row), sums });
+  return done({ entries: entries.sort((a, b) => a.row - b.row), sums, unreadTotals });
 }
 
 /** Parses the cells of each row, and separates the rows of totals from the others. */
@@ -103,19 +110,21 @@ function linesWith(point: Point, { layout, hints }: Reading) {
   const problems: RowProblem[] = [];
   const lines: Line[] = [];
   const totals: Line[] = [];
+  const unreadTotals: RowProblem[] = [];
   const sums = new Map<string, bigint>();
   for (const row of layout.table.rows) {
     const isNamedTotal = isCalledTotal(row, layout);
+    const failures = isNamedTotal ? unreadTotals : problems;
     const line = readLine(row, { layout, dates: hints.dates, point, isDated: !isNamedTotal });
     const net = line.ok ? netLine(line.value, row, layout) : line;
-    if (!net.ok) problems.push(net.problem);
+    if (!net.ok) failures.push(net.problem);
     else if (!isNamedTotal && !hasNoWords(net.value)) {
       lines.push(net.value);
       addTo(sums, net.value);
     } else if (isNamedTotal || isTotal(net.value, sums)) totals.push(net.value);
     else problems.push({ row: row.row, code: "total_unclear" });
   }
-  return { lines, totals, problems };
+  return { lines, totals, problems, unreadTotals };
 }
 
 /** An expense may have the title of a total, but then it has a category and a cost. */

@@ -44,9 +44,15 @@ export function roundingLines({ sums }: Export, offsets: readonly Content[]): re
   });
 }
 
-/** Reports each `Total balance` row that is not the sum of the file's rows. */
-export function totalLines(file: string, { people, sums }: Export): readonly string[] {
-  return sums.flatMap((each) => {
+/** Reports each `Total balance` row that cannot be read, or is not the sum of the file's rows. */
+export function totalLines(
+  file: string,
+  { people, sums, unreadTotals }: Export,
+): readonly string[] {
+  const unread = unreadTotals.map(
+    (each) => `${file}: row ${each.row}: the total was not checked: ${rowWords(each)}`,
+  );
+  const unequal = sums.flatMap((each) => {
     const { stated, added } = each;
     if (stated === undefined || addsUp(each)) return [];
     const differences = stated.amounts.flatMap((amount, at) => {
@@ -61,6 +67,7 @@ export function totalLines(file: string, { people, sums }: Export): readonly str
       ...differences,
     ];
   });
+  return [...unread, ...unequal];
 }
 
 /** Formats an amount from a file, which may have more decimals than its currency. */
