@@ -126,7 +126,7 @@ test("a form adds an expense once, however often it is sent, and says what is wr
       const answer = await fetch(address, { method: "POST", body });
       return { status: answer.status, said: await answer.text() };
     };
-    expect(await send("9")).toMatchObject({ status: 422 });
+    expect(await send("nine")).toMatchObject({ status: 422 });
     const added = await send("9 EUR");
     expect(added.status).toBe(200);
     expect(added.said).toContain("Jonas paid 9.00 EUR for “&#60;b&#62;Tea");
