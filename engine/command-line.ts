@@ -20,6 +20,8 @@ const allowUnavailable = {
 } as const satisfies Flags;
 
 const exitMax = 255;
+/** The same as in the manifest's schema, which is too slow to load for the help. */
+const timeoutMax = 2_000_000;
 
 const init = command({
   name: "init",
@@ -35,9 +37,10 @@ Type the command after two dashes, from the directory where you normally run it:
 
   receipts add cities/people -- python3 people.py cities.csv
 
-It runs in a temporary directory with only the files that it names. If it needs
-another file, receipts records that file as an input and retries. Every file
-that it writes is an output.`,
+receipts runs it in a scratch copy of the project, and records the files that it
+reads and writes. It then runs it again in isolation with only those inputs, and
+adds it only if both results agree. Without strace, every file that git does not
+ignore is an input, unless you pass --reads.`,
   operands: {
     id: { about: "the run's ID, such as cities/people" },
     command: { about: "the program and its arguments", isMany: true },
@@ -45,7 +48,36 @@ that it writes is an output.`,
   flags: {
     title: { takes: "text", about: "the title shown on pages" },
     exit: { takes: "n", about: "the expected exit code", whole: [0, exitMax], otherwise: 0 },
-    reads: { takes: "file", about: "an input that the command does not name", many: "repeated" },
+    reads: {
+      takes: "path",
+      about: "a further input: a file, a directory or a glob",
+      many: "repeated",
+    },
+    writes: {
+      takes: "file",
+      about: "an output that the command skips when it exists already",
+      many: "repeated",
+    },
+    temporary: {
+      takes: "path",
+      about: "a file, directory or glob that the command writes, but that is not a result",
+      many: "repeated",
+    },
+    dependency: {
+      takes: "directory",
+      about: "a further directory of libraries: read-only and never published",
+      many: "repeated",
+    },
+    env: {
+      takes: "name",
+      about: "an environment variable to pass on, or NAME=VALUE for a fixed, public value",
+      many: "repeated",
+    },
+    "secret-env": {
+      takes: "name",
+      about: "an environment variable to pass on, whose value is never recorded",
+      many: "repeated",
+    },
     publish: {
       takes: "file",
       about: "an input to publish although git ignores it",
@@ -53,6 +85,21 @@ that it writes is an output.`,
     },
     withhold: { takes: "file", about: "an input to pin, but never publish", many: "repeated" },
     needs: { takes: "program", about: "another program that the command starts", many: "repeated" },
+    stderr: { about: "record standard error as a result too" },
+    normalize: {
+      takes: "regex",
+      about: "text that may vary, such as a timing; it is replaced by [varies] in the outputs",
+      many: "repeated",
+    },
+    tolerance: {
+      takes: "number",
+      about: "the relative difference up to which decimal numbers count as equal, such as 1e-9",
+    },
+    timeout: {
+      takes: "seconds",
+      about: "the time limit of each execution, instead of 300",
+      whole: [1, timeoutMax],
+    },
   },
   run: async ({ id, command: typed, ...options }) =>
     (await import("./commands/add.ts")).add(id, typed, options),
@@ -77,8 +124,9 @@ const rerun = command({
   name: rerunEntry.name,
   about: rerunEntry.about,
   notes: `
-A run's cached result is used if its inputs, program and tool versions have not
-changed since it last ran on this machine.
+A run's cached result is used if its inputs, programs and libraries have not
+changed since it last ran on this machine. Runs execute after those whose outputs
+they read.
 ${rerunEntry.exitCodes}`,
   operands: { id: { about: rerunEntry.selection, isOptional: true } },
   flags: { all: { about: "ignore cached results, as in CI" }, ...rerunEntry.flags, ...format },
@@ -99,7 +147,8 @@ the markers in Markdown files. accepted.html shows each change, and accepted.md 
 the same for a pull request; both are in .receipts/, or in build/ if the project
 has no .receipts/. Results cannot be accepted in CI.
 
-Records the installed tool versions, and resolves merge conflicts in the manifest.
+Updates the inputs and outputs of observed runs, records the installed tool
+versions, and resolves merge conflicts in the manifest.
 
 Exit codes: 0 success; 1 a run could not be accepted (the others were); 2 the
 command could not run.`,

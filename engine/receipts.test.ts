@@ -33,7 +33,8 @@ function receipts(...args: readonly string[]) {
   const ran = spawnSync(process.execPath, [program, ...args], {
     cwd: folder,
     encoding: "utf8",
-    env,
+    // Version managers put slow launchers in front of the system's Python.
+    env: { ...env, PATH: `/usr/bin${path.delimiter}${env["PATH"]}` },
   });
   return { status: ran.status, out: ran.stdout, said: `${ran.stdout}${ran.stderr}` };
 }
@@ -162,13 +163,31 @@ test.for(["rerun.json", "reuse.json", "cities/people/people.json"])(
 );
 
 describe("only what changed is executed", () => {
-  const clock = ["--", "python3", "-c", "import time; print(time.time_ns())"] as const;
+  const clock = "import time; print(time.time_ns())\n";
+  /** `add` refuses a command that prints the time, so the run is declared by hand. */
+  const addClock = (...inputs: readonly string[]) => {
+    const run = {
+      id: "now/clock",
+      title: { en: "Clock" },
+      directory: ".",
+      command: ["python3", "job.py"],
+      exitCode: 0,
+      materials: [...inputs, "job.py"].map((name) => ({ name })),
+      products: [],
+      byproducts: [{ name: "stdout" }],
+      requires: [],
+      pages: [],
+    };
+    write("deploy-manifest.json", JSON.stringify({ schema: "receipts.manifest/1", runs: [run] }));
+    write("job.py", clock);
+    receipts("rerun");
+  };
   const result = () => read(".receipts/artifacts/now/clock/stdout.txt");
 
   test("until its files, its command or its results do", () => {
     emptyProject();
     write("cities.csv", table);
-    receipts("add", "now/clock", "--reads", "cities.csv", ...clock);
+    addClock("cities.csv");
     const first = result();
     receipts("rerun");
     expect(result()).toBe(first);
@@ -186,8 +205,7 @@ describe("only what changed is executed", () => {
 
   test("a run that failed is tried again", () => {
     emptyProject();
-    write("job.py", "import time; print(time.time_ns())\n");
-    receipts("add", "now/clock", "--", "python3", "job.py");
+    addClock();
     write("job.py", `${read("job.py")}exit(3)\n`);
     expect(receipts("rerun").said).toContain("1 fail");
     const first = result();
@@ -197,7 +215,7 @@ describe("only what changed is executed", () => {
 
   test("a result that depends on a clock cannot be accepted", () => {
     emptyProject();
-    receipts("add", "now/clock", ...clock);
+    addClock();
     const { status, said } = receipts("accept");
     expect([status, said]).toEqual([1, expect.stringContaining("in a second execution")]);
   });

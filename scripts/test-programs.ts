@@ -5,6 +5,10 @@ import { endService, installPackages, unpackPackages } from "./debian-packages.t
 import { findNginx, unpackedNginx } from "./servers/nginx.ts";
 import { findPgbouncer } from "./servers/pgbouncer.ts";
 
+/** Finding the packages is much faster than importing them. */
+const findsPythonPackages =
+  "from importlib.util import find_spec; exit(not all(map(find_spec, ['pandas', 'matplotlib', 'ensurepip'])))";
+
 /** Programs of others that the tests use, with their Debian packages. */
 const programs = [
   ...[chromium, firefox].map((browser) => ({
@@ -29,6 +33,24 @@ const programs = [
     packages: ["bubblewrap"],
     here: () => spawnSync("bwrap", ["--version"]).status === 0,
     tests: "the sandbox of runs",
+  },
+  {
+    name: "strace",
+    packages: ["strace"],
+    here: () => spawnSync("strace", ["--version"]).status === 0,
+    tests: "the observation of commands",
+  },
+  {
+    name: "Debian's pandas, matplotlib and venv",
+    packages: ["python3-pandas", "python3-matplotlib", "python3-venv"],
+    here: () => spawnSync("/usr/bin/python3", ["-c", findsPythonPackages]).status === 0,
+    tests: "a plot from a virtualenv",
+  },
+  {
+    name: "make and a C compiler",
+    packages: ["make", "gcc", "libc6-dev"],
+    here: () => ["make", "cc"].every((name) => spawnSync(name, ["--version"]).status === 0),
+    tests: "a Makefile and a compiled program",
   },
   {
     name: "jq",

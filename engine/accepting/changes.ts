@@ -7,6 +7,7 @@ import { acceptedPath, filesOf, readAccepted } from "../runs/accepted.ts";
 import type { Judged } from "../runs/compare.ts";
 import { parsedJson, sha256 } from "../runs/differences.ts";
 import type { Execution } from "../runs/execute.ts";
+import { comparableBytes, digestOfContent } from "../runs/inputs/content.ts";
 import { fileAt } from "../workflow/git.ts";
 import { type LineChange, lineChanges } from "./line-changes.ts";
 import { pointerLines } from "./pointer-lines.ts";
@@ -56,7 +57,7 @@ export async function changesOf(
   before: readonly Run[],
 ): Promise<readonly RunChange[]> {
   const rows = new Map(before.map((run) => [run.id, run]));
-  const withheld = withheldInputs(before, root);
+  const withheld = withheldInputs([...before, ...judged.map(({ row }) => row)], root);
   const changes: RunChange[] = [];
   for (const { row, verdict } of judged) {
     const execution = executions.get(row.id);
@@ -74,9 +75,13 @@ export async function changesOf(
 }
 
 function sourceChanges(accepted: Run, { materials }: Execution): readonly FileChange[] {
-  return accepted.materials.flatMap(({ name, digest }) => {
-    const bytes = materials.get(name);
-    if (bytes === undefined || sha256(bytes) === digest?.sha256) return [];
+  const digests = new Map(accepted.materials.map(({ name, digest }) => [name, digest]));
+  return [...materials].flatMap(([name, content]): FileChange[] => {
+    const [digest, after] = [digests.get(name), digestOfContent(content)];
+    if (after === digest?.sha256) return [];
+    const bytes = comparableBytes(content);
+    if (bytes === undefined)
+      return [{ path: name, before: digest?.sha256, after, diff: { as: "digests" } }];
     const old = fileAt("HEAD", name);
     const isAccepted = old !== undefined && sha256(old) === digest?.sha256;
     return [fileChange(name, "lines", [isAccepted ? old : undefined, bytes])];

@@ -2,7 +2,12 @@ import { mkdtemp, rm } from "node:fs/promises";
 import os from "node:os";
 import path from "node:path";
 import { removeAfterUs } from "@receipts/disk/cleanup-on-exit.ts";
-import { decodeManifest, type Manifest, type Run } from "@receipts/formats/engine/manifest.ts";
+import {
+  decodeManifest,
+  isInexact,
+  type Manifest,
+  type Run,
+} from "@receipts/formats/engine/manifest.ts";
 import { isWithheld } from "../privacy/withheld-inputs.ts";
 import { Unavailable } from "../runs/requirements.ts";
 import { inParallel } from "../runs/rerun-all.ts";
@@ -140,7 +145,8 @@ async function auditRuns(
       const program = programs.of(run);
       const differing = await rerunPublished(place, run, { program, folder, requirements });
       found.push(...differing.map((each) => withToolChanges(each, run)));
-      const outcome = differing.length === 0 ? "same    " : "NOT SAME";
+      const agreement = isInexact(run) ? "close   " : "same    ";
+      const outcome = differing.length === 0 ? agreement : "NOT SAME";
       tell(`${run.materials.some(isWithheld) ? "withheld" : outcome} ${run.id}`);
     } catch (error) {
       if (!(error instanceof Unavailable)) throw error;

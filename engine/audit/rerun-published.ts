@@ -3,8 +3,11 @@ import { jsonDifferences } from "@receipts/formats/json/json-difference.ts";
 import { isWithheld } from "../privacy/withheld-inputs.ts";
 import { parsedJson, sha256 } from "../runs/differences.ts";
 import { type Execution, execute, plainSurroundings } from "../runs/execute.ts";
-import type { Requirements } from "../runs/requirements.ts";
+import { homeLibraries } from "../runs/inputs/dependencies.ts";
+import { isSecret } from "../runs/inputs/variables.ts";
+import { type Requirements, Unavailable } from "../runs/requirements.ts";
 import type { Program } from "../runs/starting/program.ts";
+import { isEquivalent } from "../runs/variation.ts";
 import { artifactName, problem, readPublished, writeInto } from "./published-copy.ts";
 import type { Problem, PublishedCopy } from "./standalone/index.ts";
 
@@ -30,6 +33,14 @@ export async function rerunPublished(
     const sentence = `${run.id} was not rerun: the publisher withheld ${withheld.join(", ")}.`;
     return [problem("could not check", run.id, sentence)];
   }
+  const unpublished = (run.dependencies ?? []).filter((name) => !homeLibraries.includes(name));
+  if (unpublished.length > 0) {
+    throw new Unavailable(
+      `it needs the libraries in ${unpublished.join(", ")}, which are not published`,
+    );
+  }
+  const secret = run.environment?.find(isSecret);
+  if (secret !== undefined) throw new Unavailable(`the value of ${secret.name} is withheld`);
   const missing: string[] = [];
   for (const { name, digest } of run.materials) {
     const bytes = await readPublished(place, `sources/${name}`, digest);
@@ -81,6 +92,7 @@ async function resultProblems(
   for (const { name, digest, actual } of results) {
     const artifact = artifactName(run, name);
     const published = await readPublished(place, artifact, digest);
+    if (published && actual && isEquivalent(run, Buffer.from(published), actual)) continue;
     const sentence = difference(run.id, artifact, { published, actual, digest });
     if (sentence !== undefined) problems.push(problem("other result", artifact, sentence));
   }

@@ -1,39 +1,35 @@
-import { statSync } from "node:fs";
-import path from "node:path";
 import { say } from "@receipts/command-line/terminal.ts";
 import { CannotRun } from "@receipts/command-line/world.ts";
 import { encodeManifest, type Run } from "@receipts/formats/engine/manifest.ts";
-import { CannotPropose, type Proposal, proposeRun } from "../adding/propose-run.ts";
+import { type AddOptions, askedRun, inputChoices } from "../adding/asked-run.ts";
+import { type Proposal, proposeRun } from "../adding/propose-run.ts";
+import { summaryOf } from "../adding/summary.ts";
+import { CannotRecord } from "../observing/observe.ts";
 import { guardAgainstEdits, saveEdited } from "../ownership/edit-file.ts";
 import { checkArtifacts } from "../ownership/run-files.ts";
-import { type InputChoices, withInputChoices } from "../privacy/input-lists.ts";
-import { withheldInputs } from "../privacy/withheld-inputs.ts";
-import { artifactsFolder, inRoot, manifestPath, root } from "../project.ts";
+import { withInputChoices } from "../privacy/input-lists.ts";
+import { artifactsFolder, manifestPath } from "../project.ts";
+import { openPipeline } from "../runs/pipeline.ts";
 import { providedByProject } from "../runs/provided-by-project.ts";
 import { Unavailable } from "../runs/requirements.ts";
 import { rerunAll } from "../runs/rerun-all.ts";
+import { TimedOut } from "../runs/starting/process.ts";
+import type { Provided } from "../runs/starting/provided.ts";
 import { projectManifest } from "./project-manifest.ts";
 
-export type AddOptions = InputChoices & {
-  readonly title: string | undefined;
-  readonly exit: number;
-  readonly reads: readonly string[];
-  readonly needs: readonly string[];
-};
-
 /**
- * Adds a command to the manifest, after running it to see what it reads and writes. Throws `CannotRun`
- * when that fails.
+ * Adds a command to the manifest, after observing its inputs and outputs and verifying them. Throws `CannotRun`, and
+ * changes nothing, when that fails.
  */
 export async function add(
   id: string,
   command: readonly string[],
-  { title, exit, reads, needs, publish, withhold }: AddOptions,
+  options: AddOptions,
 ): Promise<number> {
   const manifest = await projectManifest();
   const checkUnedited = guardAgainstEdits(manifestPath);
   const [program, ...args] = command;
-  if (program === undefined)
+  if (program === undefined || program === "")
     throw new CannotRun("add: the command is missing. Usage: receipts add ID -- COMMAND …");
   if (!/^[a-z0-9-]+(\/[a-z0-9-]+)+$/.test(id)) {
     throw new CannotRun(
@@ -43,74 +39,45 @@ export async function add(
   if (manifest.runs.some((run) => run.id === id)) {
     throw new CannotRun(`add: ${manifestPath} already has a run ${id}. Choose another ID.`);
   }
-  const here = path.relative(root, process.cwd()).split(path.sep).join("/");
-  const inProject = (name: string) => path.posix.join(here, name);
-  const choices = { publish: publish.map(inProject), withhold: withhold.map(inProject) };
-  const chosen = [...choices.publish, ...choices.withhold];
-  const unusable = chosen.find(
-    (name) =>
-      name.startsWith("../") || !statSync(inRoot(name), { throwIfNoEntry: false })?.isFile(),
-  );
-  if (unusable !== undefined) {
-    throw new CannotRun(
-      `add: ${unusable} is not a file in the project. Pass --publish and --withhold the relative path of an input.`,
-    );
-  }
-  const asked = {
-    id,
-    title: title ?? titleFrom(id),
-    directory: here === "" ? "." : here,
-    command: [program, ...args] satisfies Run["command"],
-    exitCode: exit,
-    reads: [...reads.map(inProject), ...chosen],
-    needs,
-  };
-  const run = withInputChoices((await proposed(asked)).run, choices, manifest.runs);
+  const asked = askedRun(id, [program, ...args], options, manifest.runs);
+  const provided = await providedByProject();
+  const isNarrowed = options.reads.length > 0;
+  const proposal = await proposed(asked, { runs: manifest.runs, provided, isNarrowed });
+  const run = withInputChoices(proposal.run, inputChoices(options), manifest.runs);
   const runs = [...manifest.runs, run];
+  const pipeline = openPipeline(runs);
   checkUnedited();
   checkArtifacts([run], runs);
   saveEdited(manifestPath, encodeManifest({ ...manifest, runs }));
-  tellOf(run);
-  const withheld = withheldInputs(runs, root);
-  for (const { name } of run.materials.filter((input) => withheld.has(input.name))) {
-    say(
-      `${name} is withheld: its content will not be published. ${manifestPath} will contain its digest, from which anyone who can read your repository can guess a short secret.`,
-    );
-  }
+  for (const line of summaryOf(run, proposal.observation, runs)) say(line);
+  const readers = manifest.runs.filter((other) => pipeline.producersOf(other.id).includes(id));
+  for (const reader of readers)
+    say(`${reader.id} now reads an output of this run. Accept it again.`);
   await rerunAll({
-    provided: await providedByProject(),
+    provided,
     only: (each) => each === id,
     twice: false,
+    reuse: true,
+    known: [run, proposal.execution],
     onJudged: () => undefined,
   });
   say(`\nReview its results in ${artifactsFolder}/${id}/. Then accept them: receipts accept ${id}`);
   return 0;
 }
 
-async function proposed(asked: Parameters<typeof proposeRun>[0]): Promise<Proposal> {
+async function proposed(
+  asked: Run,
+  project: {
+    readonly runs: readonly Run[];
+    readonly provided: Provided;
+    readonly isNarrowed: boolean;
+  },
+): Promise<Proposal> {
   try {
-    return await proposeRun(asked, await providedByProject());
+    return await proposeRun(asked, project);
   } catch (error) {
-    if (!(error instanceof CannotPropose || error instanceof Unavailable)) throw error;
-    const advice =
-      error instanceof CannotPropose && error.hasFix
-        ? ""
-        : " Use --reads FILE to add an input, or --exit N to expect a non-zero exit code.";
-    throw new CannotRun(
-      `add: ${asked.command.join(" ")}: ${error.message}\nNothing was added.${advice}`,
-    );
+    const isKnown = [CannotRecord, Unavailable, TimedOut].some((kind) => error instanceof kind);
+    if (!(error instanceof Error && (isKnown || "syscall" in error))) throw error;
+    throw new CannotRun(`add: ${asked.command.join(" ")}: ${error.message}\nNothing was added.`);
   }
-}
-
-function tellOf({ materials, products, tools = [] }: Run): void {
-  const list = (names: readonly string[]) => (names.length === 0 ? "nothing" : names.join(", "));
-  say(`reads   ${list(materials.map(({ name }) => name))}`);
-  say(`writes  ${list([...products.map(({ name }) => name), "standard output"])}`);
-  say(`needs   ${list(tools.map(({ name, version }) => `${name} ${version}`))}`);
-}
-
-/** Turns `cities/most-people` into `Most people`. */
-function titleFrom(id: string): string {
-  const words = (id.split("/").at(-1) ?? id).replaceAll("-", " ");
-  return `${words.slice(0, 1).toUpperCase()}${words.slice(1)}`;
 }

@@ -16,11 +16,13 @@ export async function dev(): Promise<number> {
   };
   const manifest = await projectManifest();
   await rerunEdited(await staleRuns(manifest, provided), provided, tell);
+  let { runs } = manifest;
   const files = async () => {
-    const { runs } = (await readManifest()).manifest;
-    return [manifestPath, ...runs.flatMap(({ materials }) => materials.map(({ name }) => name))];
+    ({ runs } = (await readManifest()).manifest);
+    const inputs = runs.flatMap(({ materials }) => materials.map(({ name }) => name));
+    return [manifestPath, ...inputs, ...runs.flatMap(({ absent = [] }) => absent)];
   };
-  await watchFiles(files, async (changed) => {
+  const onChange = async (changed: ReadonlySet<string>) => {
     try {
       const now = (await readManifest()).manifest;
       const ids = changed.has(manifestPath)
@@ -30,7 +32,8 @@ export async function dev(): Promise<number> {
     } catch (problem) {
       complain(problem instanceof Error ? problem.message : String(problem));
     }
-  });
+  };
+  await watchFiles(files, onChange, (file) => readersOf(new Set([file]), runs).size > 0);
   say(`${manifest.runs.length} runs are up to date. Watching for changes. Press Ctrl+C to stop.`);
   return new Promise(() => undefined);
 }

@@ -1,7 +1,18 @@
 import type { Manifest, Run } from "@receipts/formats/engine/manifest.ts";
+import type { RerunReport } from "@receipts/formats/engine/rerun-report.ts";
+import { acceptedFolder, artifactsFolder } from "../project.ts";
 import type { Judged } from "../runs/compare.ts";
+import { isWithin, matchesGlob } from "../runs/inputs/globs.ts";
 import { readManifest } from "../runs/manifest-file.ts";
-import { earlierReport, rerunOne, writeArtifacts, writeReport } from "../runs/rerun-all.ts";
+import { inDependencyOrder, openPipeline, withProducers, withReaders } from "../runs/pipeline.ts";
+import {
+  earlierReport,
+  productsOf,
+  rememberDone,
+  rerunOne,
+  writeArtifacts,
+  writeReport,
+} from "../runs/rerun-all.ts";
 import { openMemory } from "../runs/reuse.ts";
 import { type Provided, programsOf } from "../runs/starting/provided.ts";
 
@@ -15,26 +26,29 @@ export async function rerunEdited(
   onJudged: (judged: Judged) => void,
 ): Promise<void> {
   const { text, manifest } = await readManifest();
-  const selected = manifest.runs.filter(({ id }) => ids.has(id));
-  const programs = await programsOf(selected, provided);
+  const pipeline = openPipeline(manifest.runs);
+  const affected = withReaders(ids, pipeline);
+  const neededIds = withProducers(affected, pipeline);
+  const needed = manifest.runs.filter(({ id }) => neededIds.has(id));
+  const programs = await programsOf(needed, provided);
   const requirements = provided.requirements();
-  const memory = await openMemory(programs);
-  const rows = [];
+  const memory = await openMemory(programs, pipeline);
+  const rows: RerunReport["runs"] = [];
+  const work = async (run: Run) => {
+    const cached = affected.has(run.id) ? undefined : await memory.recall(pipeline.current(run));
+    if (cached !== undefined) return pipeline.finished(run, cached.products);
+    const done = await rerunOne(run, { programs, requirements, pipeline, text, twice: false });
+    const { judged, execution, accepted } = done;
+    pipeline.finished(run, productsOf(done));
+    rememberDone(run, done, memory);
+    const said = asEdited(judged);
+    const shown = execution ?? accepted;
+    if (said.verdict !== "fail" && shown !== undefined) await writeArtifacts(run, shown);
+    rows.push({ id: run.id, verdict: said.verdict, findings: [...said.findings] });
+    onJudged(said);
+  };
   try {
-    for (const run of selected) {
-      const { judged, execution, accepted } = await rerunOne(run, {
-        programs,
-        requirements,
-        text,
-        twice: false,
-      });
-      if (execution !== undefined) memory.remember(run, execution);
-      const said = asEdited(judged);
-      const shown = execution ?? accepted;
-      if (said.verdict !== "fail" && shown !== undefined) await writeArtifacts(run, shown);
-      rows.push({ id: run.id, verdict: said.verdict, findings: [...said.findings] });
-      onJudged(said);
-    }
+    await inDependencyOrder(needed, pipeline, work, 1);
   } finally {
     await requirements.close();
   }
@@ -53,17 +67,26 @@ export async function staleRuns(
   { runs }: Manifest,
   provided: Provided,
 ): Promise<ReadonlySet<string>> {
-  const memory = await openMemory(await programsOf(runs, provided));
+  const pipeline = openPipeline(runs);
+  const memory = await openMemory(await programsOf(runs, provided), pipeline);
   const known = new Set((await earlierReport()).map(({ id }) => id));
   const stale = new Set<string>();
   for (const run of runs) {
-    if (!known.has(run.id) || (await memory.recall(run)) === undefined) stale.add(run.id);
+    if (!known.has(run.id) || (await memory.recall(pipeline.current(run))) === undefined)
+      stale.add(run.id);
   }
   return stale;
 }
 
 /** Returns the ids of the runs that read one of these files (paths from the project's root). */
 export function readersOf(files: ReadonlySet<string>, runs: readonly Run[]): ReadonlySet<string> {
-  const readers = runs.filter(({ materials }) => materials.some(({ name }) => files.has(name)));
+  const readers = runs.filter((run) => [...files].some((file) => mayRead(run, file)));
   return new Set(readers.map(({ id }) => id));
+}
+
+/** Returns whether a file of the project is an input of a run, or would become one. */
+function mayRead({ materials, globs = [], absent = [] }: Run, file: string): boolean {
+  if (materials.some(({ name, from }) => name === file && from === undefined)) return true;
+  const isOwn = [acceptedFolder, artifactsFolder].some((each) => isWithin(file, each));
+  return absent.includes(file) || (!isOwn && globs.some((glob) => matchesGlob(glob, file)));
 }

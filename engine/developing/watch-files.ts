@@ -1,4 +1,4 @@
-import { type FSWatcher, watch } from "node:fs";
+import { existsSync, type FSWatcher, watch } from "node:fs";
 import path from "node:path";
 import { inRoot } from "../project.ts";
 
@@ -9,11 +9,12 @@ const settleMilliseconds = 150;
  * Calls `onChange` with the files that changed, never concurrently. `wanted` lists the files to watch,
  * from the project's root, and is called again after each change. Watches their folders, because
  * editors may replace a file. Rejects if the first call of `wanted` does; a later failure keeps the old
- * list.
+ * list. `isAlsoWanted` selects further files in the same folders.
  */
 export async function watchFiles(
   wanted: () => Promise<readonly string[]>,
   onChange: (changed: ReadonlySet<string>) => Promise<void>,
+  isAlsoWanted: (file: string) => boolean = () => false,
 ): Promise<void> {
   const watchers = new Map<string, FSWatcher>();
   const changed = new Set<string>();
@@ -38,10 +39,10 @@ export async function watchFiles(
   };
   const follow = () => {
     for (const folder of new Set([...files].map((file) => path.posix.dirname(file)))) {
-      if (watchers.has(folder)) continue;
+      if (watchers.has(folder) || !existsSync(inRoot(folder))) continue;
       const watcher = watch(inRoot(folder), (_, name) => {
         const file = path.posix.join(folder, name ?? "");
-        if (!files.has(file)) return;
+        if (!files.has(file) && !isAlsoWanted(file)) return;
         changed.add(file);
         settle();
       });

@@ -1,5 +1,6 @@
 import { isUtf8 } from "node:buffer";
 import { readFileSync } from "node:fs";
+import { discardsStderr } from "@receipts/formats/engine/manifest.ts";
 import { saveEdited } from "../ownership/edit-file.ts";
 import { inRoot } from "../project.ts";
 import { acceptedOutputs, filesOf } from "../runs/accepted.ts";
@@ -55,5 +56,8 @@ async function outputsOf(id: string, { executions, unavailable, after }: Results
   const run = after.runs.find((each) => each.id === id);
   if (run === undefined) return "unknown run";
   const outputs = executions.get(id) ?? unavailable.get(id) ?? (await acceptedOutputs(run));
-  return outputs === undefined ? "not accepted" : filesOf(outputs);
+  if (outputs === undefined) return "not accepted";
+  return new Map(
+    [...filesOf(outputs)].filter(([name]) => name !== "stderr.txt" || !discardsStderr(run)),
+  );
 }

@@ -70,3 +70,10 @@ test("conflict markers and later edits are located in a file with CRLF line endi
   expect(editedLine(text, versions)).toBeUndefined();
   expect(editedLine(text.replace("2", "3"), versions)).toBe(6);
 });
+
+test("inputs that accept found on both branches of an observed run are all kept", () => {
+  const reading = (...names: readonly string[]) =>
+    manifest([run("x/a", { observed: true, materials: names.map((name) => input(name, "0")) })]);
+  const merged = mergeManifests(reading("a", "gone"), reading("a", "b"), reading("a", "c", "gone"));
+  expect(merged).toEqual(reading("a", "b", "c"));
+});

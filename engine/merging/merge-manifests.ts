@@ -36,6 +36,12 @@ function mergeFields(base: Run | undefined, ours: Run, theirs: Run): Run {
   const merged = { ...ours };
   for (const key of Object.keys({ ...ours, ...theirs }) as (keyof Run)[]) {
     const original = base?.[key];
+    if (ours.observed && theirs.observed && isDiscovered(key)) {
+      Object.assign(merged, {
+        [key]: mergeLists(key, [base?.[key], ours[key], theirs[key]], ours.id),
+      });
+      continue;
+    }
     const isOursUnchanged = JSON.stringify(ours[key]) === JSON.stringify(original);
     const [before, left, right] = [original, ours[key], theirs[key]].map(declared);
     if (left !== right && left !== before && right !== before) {
@@ -48,7 +54,42 @@ function mergeFields(base: Run | undefined, ours: Run, theirs: Run): Run {
   return merged;
 }
 
-const measured = new Set(["digest", "bytes", "version"]);
+/** The lists of an observed run that `accept` extends. */
+const discovered = [
+  "materials",
+  "products",
+  "globs",
+  "directories",
+  "absent",
+  "dependencies",
+  "temporary",
+] as const;
+
+type Entry = string | { readonly name: string };
+
+function isDiscovered(key: keyof Run): key is (typeof discovered)[number] {
+  return discovered.some((each) => each === key);
+}
+
+/** Merges a list entry by entry. An entry stays unless a branch removed it and the other left it unchanged. */
+function mergeLists(
+  key: string,
+  sides: readonly (readonly Entry[] | undefined)[],
+  id: string,
+): readonly Entry[] {
+  const nameOf = (entry: Entry) => (typeof entry === "string" ? entry : entry.name);
+  const [, ours = [], theirs = []] = sides;
+  return [...new Set([...ours, ...theirs].map(nameOf))].sort().flatMap((name) => {
+    const versions = sides.map((side) => side?.find((entry) => nameOf(entry) === name));
+    const [before, left, right] = versions.map(declared);
+    if (left !== right && left !== before && right !== before) {
+      throw new RunConflict(`both branches changed ${name} in "${key}" of ${id}`);
+    }
+    return (left === before ? versions[2] : versions[1]) ?? [];
+  });
+}
+
+const measured = new Set(["digest", "bytes", "version", "from"]);
 
 /** Serializes what the author declared, without the values that `accept` measures. */
 function declared(value: unknown): string | undefined {

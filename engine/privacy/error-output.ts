@@ -1,6 +1,7 @@
 import type { Manifest } from "@receipts/formats/engine/manifest.ts";
 import type { RerunReport } from "@receipts/formats/engine/rerun-report.ts";
 import { root } from "../project.ts";
+import { isSecret } from "../runs/inputs/variables.ts";
 import { withheldInputs } from "./withheld-inputs.ts";
 
 /**
@@ -12,7 +13,10 @@ export function withoutErrorOutput(
   { runs }: Manifest,
 ): RerunReport["runs"] {
   const withheld = withheldInputs(runs, root);
-  const readers = runs.filter(({ materials }) => materials.some(({ name }) => withheld.has(name)));
+  const readers = runs.filter(
+    ({ materials, environment = [] }) =>
+      materials.some(({ name }) => withheld.has(name)) || environment.some(isSecret),
+  );
   return report.map((row) => {
     if (!readers.some(({ id }) => id === row.id)) return row;
     const findings = row.findings.map((finding) => ({

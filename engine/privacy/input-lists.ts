@@ -42,7 +42,7 @@ export function withInputChoices(
     ),
   );
   const ignored = gitIgnored(
-    run.materials.map(({ name }) => name).filter((name) => !chosen.has(name)),
+    run.materials.flatMap(({ name, from }) => (chosen.has(name) || from ? [] : [name])),
     root,
   );
   const materials = run.materials.map((input): Run["materials"][number] => {

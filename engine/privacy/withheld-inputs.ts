@@ -25,7 +25,8 @@ export function withheldInputs(runs: readonly Run[], root: string): WithheldInpu
       if (publish === setting && !settings.has(name)) settings.set(name, setting);
     }
   }
-  const unset = inputs.map(({ name }) => name).filter((name) => !settings.has(name));
+  // Outputs are public, also when git ignores their copies in the project.
+  const unset = inputs.flatMap(({ name, from }) => (settings.has(name) || from ? [] : [name]));
   for (const name of gitIgnored(unset, root)) settings.set(name, "name");
   return new Map(
     [...settings].flatMap(([name, setting]) => (setting === "content" ? [] : [[name, setting]])),
@@ -35,6 +36,7 @@ export function withheldInputs(runs: readonly Run[], root: string): WithheldInpu
 /**
  * Returns the manifest as it is published: each withheld input is marked, and loses its digest and size unless
  * its setting is `digest`. A short secret can be found by hashing guesses until the digest matches.
+ * A secret variable always loses its digest.
  */
 export function publicManifest({ runs: pinned }: Manifest, root: string): Manifest {
   const withheld = withheldInputs(pinned, root);
@@ -43,7 +45,11 @@ export function publicManifest({ runs: pinned }: Manifest, root: string): Manife
     materials: run.materials.map((input): Input => {
       const publish = withheld.get(input.name);
       if (publish === undefined) return input;
-      return publish === "name" ? { name: input.name, publish } : { ...input, publish };
+      if (publish === "digest") return { ...input, publish };
+      return { name: input.name, publish, ...(input.from && { from: input.from }) };
+    }),
+    ...(run.environment && {
+      environment: run.environment.map(({ digest: _, ...variable }) => variable),
     }),
   }));
   return { schema: manifestVersion({ runs }), runs };

@@ -4,14 +4,16 @@ import { type Builders, encodeBuilders } from "@receipts/formats/engine/builders
 import { encodeDeployDiff } from "@receipts/formats/engine/deploy-diff.ts";
 import { encodeExecution } from "@receipts/formats/engine/execution.ts";
 import { encodeHistory } from "@receipts/formats/engine/history.ts";
-import { encodeManifest } from "@receipts/formats/engine/manifest.ts";
+import { discardsStderr, encodeManifest } from "@receipts/formats/engine/manifest.ts";
 import { auditProgram } from "../audit/program-file.ts";
 import { finishPublishing, publishRecord, replacePublished } from "../ownership/publish-target.ts";
 import { publicManifest, withheldInputs } from "../privacy/withheld-inputs.ts";
 import { root } from "../project.ts";
 import { filesOf } from "../runs/accepted.ts";
 import { sha256 } from "../runs/differences.ts";
+import { bytesOfContent } from "../runs/inputs/content.ts";
 import type { Rerun } from "../runs/rerun-all.ts";
+import { UnusableFile } from "../runs/unusable-file.ts";
 import { type Execution, executionReport, programVersions } from "./execution-report.ts";
 import { historyWith, type SinceDeploy } from "./previous.ts";
 import { roCrateText } from "./ro-crate.ts";
@@ -143,12 +145,24 @@ async function stableFiles({
   files.set("audit.js", bytesOf(files, "audit.mjs"));
   for (const [name, text] of ownSchemas(after)) files.set(name, Buffer.from(text));
   for (const [id, shown] of [...executions, ...unavailable]) {
-    for (const [name, bytes] of filesOf(shown)) files.set(`artifacts/${id}/${name}`, bytes);
-    for (const [name, bytes] of shown.materials) {
-      if (!withheld.has(name)) files.set(`sources/${name}`, bytes);
+    const isDiscarded = after.runs.some((run) => run.id === id && discardsStderr(run));
+    for (const [name, bytes] of filesOf(shown)) {
+      if (name !== "stderr.txt" || !isDiscarded) files.set(`artifacts/${id}/${name}`, bytes);
+    }
+    for (const [name, content] of shown.materials) {
+      if (!withheld.has(name)) addSource(files, name, bytesOfContent(content));
     }
   }
   return files;
+}
+
+function addSource(files: Map<string, Buffer>, name: string, bytes: Buffer): void {
+  if (files.get(`sources/${name}`)?.equals(bytes) === false) {
+    throw new UnusableFile(
+      `${name} is an output of one run, and another run reads a different copy of it from the project. Remove the run that reads the copy, and add it again.`,
+    );
+  }
+  files.set(`sources/${name}`, bytes);
 }
 
 function bytesOf(files: ReadonlyMap<string, Buffer>, name: string): Buffer {

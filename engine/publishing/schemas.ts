@@ -6,9 +6,16 @@ import {
   firstManifestSchema,
   type Manifest,
   secondManifestSchema,
+  thirdManifestSchema,
 } from "@receipts/formats/engine/manifest.ts";
 import { rerunReportSchema } from "@receipts/formats/engine/rerun-report.ts";
 import { byName, schemaTexts } from "@receipts/formats/json/published-schema.ts";
+
+const manifestSchemas = {
+  "receipts.manifest/1": firstManifestSchema,
+  "receipts.manifest/2": secondManifestSchema,
+  "receipts.manifest/3": thirdManifestSchema,
+};
 
 /** Returns the schemas of the documents that every published folder holds, as text by path. */
 export function ownSchemas({ schema }: Manifest): ReadonlyMap<string, string> {
@@ -18,7 +25,7 @@ export function ownSchemas({ schema }: Manifest): ReadonlyMap<string, string> {
       deployDiffSchema,
       executionSchema,
       historySchema,
-      schema === "receipts.manifest/1" ? firstManifestSchema : secondManifestSchema,
+      manifestSchemas[schema],
       rerunReportSchema,
     ]),
   );

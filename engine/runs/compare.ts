@@ -6,10 +6,12 @@ import { artifactsFolder, manifestPath, root } from "../project.ts";
 import { acceptedOf, acceptedPath, filesOf, type Outputs, readAccepted } from "./accepted.ts";
 import { differencesBetween, sha256 } from "./differences.ts";
 import type { Execution } from "./execute.ts";
+import { type Content, comparableBytes, digestOfContent } from "./inputs/content.ts";
 import { lineEndingChange, lineEndingFix } from "./line-endings.ts";
 import { lineOf } from "./manifest-file.ts";
 import { deniedFeature } from "./starting/node.ts";
 import { toolChanges } from "./tools.ts";
+import { differingLines, isEquivalent, variationRemedy } from "./variation.ts";
 
 /** A row as it really ran, with every digest filled in, and its verdict. */
 export type Judged = {
@@ -24,8 +26,8 @@ export type Judged = {
 
 /** Returns the row with the digests of what this execution read and wrote. */
 export function rowOf(run: Run, execution: Execution): Run {
-  const measured = (bytes: Buffer | undefined) =>
-    bytes === undefined ? {} : { digest: { sha256: sha256(bytes) }, bytes: bytes.length };
+  const measured = (content: Content | undefined) =>
+    content === undefined ? {} : { digest: digestOf(content), bytes: content.length };
   return {
     ...run,
     materials: run.materials.map((material) => ({
@@ -53,10 +55,7 @@ export async function judge(run: Run, execution: Execution, manifestText: string
     const converted = changedInputs(run, execution.materials).filter(isAboutLineEndings);
     return { ...ran, verdict: "fail", findings: [...faults, ...converted] };
   }
-  const isNew = [...run.materials, ...run.products, ...run.byproducts].some(
-    ({ digest }) => digest === undefined,
-  );
-  if (isNew) {
+  if (isUnaccepted(run)) {
     const message = `has no accepted result yet. Review ${path.posix.join(artifactsFolder, run.id)}/, then run \`npx --no -- receipts accept ${run.id}\``;
     return { ...ran, verdict: "unknown", findings: [finding("process", run.id, message)] };
   }
@@ -68,6 +67,11 @@ export async function judge(run: Run, execution: Execution, manifestText: string
     source: each.source ?? { path: manifestPath, line: lineOf(manifestText, run, each.name) },
   }));
   return { ...ran, verdict: findings.length === 0 ? "good" : "bad", findings };
+}
+
+/** Returns whether a run has a file without an accepted digest. */
+export function isUnaccepted({ materials, products, byproducts }: Run): boolean {
+  return [...materials, ...products, ...byproducts].some(({ digest }) => digest === undefined);
 }
 
 /**
@@ -98,12 +102,15 @@ export async function whyNotAccepted(run: Run, file: string): Promise<string> {
 /** Returns a finding for each input that differs from its accepted version. */
 export function changedInputs(
   run: Run,
-  materials: ReadonlyMap<string, Buffer>,
+  materials: ReadonlyMap<string, Content>,
 ): readonly Finding[] {
   const read = run.materials.map(({ name }) => ({ name, digest: digestOf(materials.get(name)) }));
   const accepted = new Map(run.materials.map(({ name, digest }) => [name, digest?.sha256]));
   return changed("material", run.materials, read).map((each) => {
-    const change = lineEndingChange(materials.get(each.name), accepted.get(each.name));
+    const change = lineEndingChange(
+      comparableBytes(materials.get(each.name)),
+      accepted.get(each.name),
+    );
     return change === undefined ? each : { ...each, message: `${change}. ${lineEndingFix}` };
   });
 }
@@ -146,7 +153,7 @@ export function judgeUnavailable(
 
 /** What there is of a run that was not executed: what it would read, and what was accepted of it. */
 export type Lacking = {
-  readonly materials: ReadonlyMap<string, Buffer>;
+  readonly materials: ReadonlyMap<string, Content>;
   readonly accepted: Outputs | undefined;
   readonly reason: string;
 };
@@ -156,7 +163,8 @@ export function judgeSecond(judged: Judged, first: Execution, second: Execution)
   const others = filesOf(second);
   const findings: Finding[] = [...filesOf(first)].flatMap(([file, bytes]) => {
     const other = others.get(file) ?? Buffer.of();
-    if (bytes.equals(other)) return [];
+    if (isEquivalent(judged.row, bytes, other)) return [];
+    if (judged.row.observed) return [variationFinding(file, bytes, other)];
     const { line, ...places } = differencesBetween(bytes, other);
     const message = `differs at line ${line} in a second execution with a different directory, time zone, locale and listing order`;
     const digests = { accepted: sha256(bytes), actual: sha256(other) };
@@ -173,11 +181,20 @@ export function judgeSecond(judged: Judged, first: Execution, second: Execution)
   return { ...judged, verdict: "fail", findings: [...judged.findings, ...findings] };
 }
 
-function digestOf(bytes: Buffer | undefined): { readonly sha256: string } | undefined {
-  return bytes === undefined ? undefined : { sha256: sha256(bytes) };
+function variationFinding(file: string, first: Buffer, second: Buffer): Finding {
+  const lines = [
+    "differs in a second execution with a different time zone and locale:",
+    ...differingLines(first, second),
+    variationRemedy,
+  ];
+  return finding("product", file, lines.join("\n    "));
 }
 
-function finding(part: Finding["part"], name: string, message: string): Finding {
+function digestOf(content: Content | undefined): { readonly sha256: string } | undefined {
+  return content === undefined ? undefined : { sha256: digestOfContent(content) };
+}
+
+export function finding(part: Finding["part"], name: string, message: string): Finding {
   return { part, name, message, differences: [], differing: 0 };
 }
 
@@ -202,7 +219,7 @@ function faultsOf(run: Run, execution: Execution): readonly Finding[] {
   for (const name of execution.undeclared) {
     faults.push(finding("product", name, "was written, but is not declared"));
   }
-  if (execution.stderr.includes("ERR_ACCESS_DENIED")) {
+  if (!run.observed && execution.stderr.includes("ERR_ACCESS_DENIED")) {
     const message = deniedFeature(execution.stderr.toString()) ?? "accessed an undeclared input";
     faults.push(finding("process", run.command[0], message));
   }
@@ -235,7 +252,8 @@ function changed(
   });
 }
 
-function isPrivate({ name, publish }: Run["materials"][number]): boolean {
+function isPrivate({ name, publish, from }: Run["materials"][number]): boolean {
+  if (publish === undefined && from !== undefined) return false;
   return publish === undefined ? gitIgnored([name], root).has(name) : publish === "name";
 }
 

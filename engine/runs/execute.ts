@@ -1,15 +1,28 @@
-import { spawn } from "node:child_process";
-import { mkdir, mkdtemp, readdir, readFile, realpath, rm, writeFile } from "node:fs/promises";
+import { constants } from "node:fs";
+import {
+  chmod,
+  copyFile,
+  mkdir,
+  mkdtemp,
+  readdir,
+  readFile,
+  realpath,
+  rm,
+  writeFile,
+} from "node:fs/promises";
 import os from "node:os";
 import path from "node:path";
-import { Readable } from "node:stream";
-import { buffer } from "node:stream/consumers";
-import { endAfterUs, removeAfterUs } from "@receipts/disk/cleanup-on-exit.ts";
+import { removeAfterUs } from "@receipts/disk/cleanup-on-exit.ts";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import type { Sandbox } from "@receipts/formats/engine/sandboxes.ts";
 import { root } from "../project.ts";
-import { launchOf, type RunDirectories, type Surroundings } from "./starting/launch.ts";
+import type { Footprint } from "./fingerprint.ts";
+import { type Content, checkUnchanged, digestOfContent, readContent } from "./inputs/content.ts";
+import { readInputs } from "./inputs/read-inputs.ts";
+import { launchOf, type Surroundings } from "./starting/launch.ts";
+import { runProcess, type Usage } from "./starting/process.ts";
 import type { Program } from "./starting/program.ts";
+import type { Outcome } from "./workspace.ts";
 
 /** What a process did, in bytes. File names are relative to the run's directory. */
 export type Execution = {
@@ -22,19 +35,14 @@ export type Execution = {
   /** Files the process wrote without saying so, and materials it changed; repository-relative. */
   readonly undeclared: readonly string[];
   /** Materials as they were read, by name. */
-  readonly materials: ReadonlyMap<string, Buffer>;
+  readonly materials: ReadonlyMap<string, Content>;
   readonly usage: Usage;
   /** Undefined if the execution comes from a shard that does not record it. */
   readonly sandbox?: Sandbox | undefined;
-};
-
-/** What a process took: never the same twice, so it may reach no artifact. */
-type Usage = {
-  /** RFC 3339, in UTC. */
-  readonly startedOn: string;
-  readonly durationMs: number;
-  /** Undefined when the process ended without telling, such as by a signal. */
-  readonly peakMemoryBytes: number | undefined;
+  /** The file accesses of an observed run. */
+  readonly traced?: Pick<Outcome, "accesses" | "readOnly">;
+  /** What a cached copy of an observed run's execution depends on, besides its inputs. */
+  readonly footprint?: Footprint;
 };
 
 export const plainSurroundings: Surroundings = {
@@ -51,8 +59,6 @@ export const strangeSurroundings: Surroundings = {
   isStrange: true,
 };
 
-const secondsMax = 300;
-
 /**
  * Executes one run as a process of its own in a fresh folder that holds the declared materials and
  * nothing else. It uses the strongest sandbox that works on this machine, and the execution
@@ -65,86 +71,65 @@ export async function execute(
   program: Program,
   surroundings: Surroundings = plainSurroundings,
 ): Promise<Execution> {
+  const materials = readInputs(run, surroundings.materialsFolder ?? root, surroundings.outputOf);
+  const start = run.observed
+    ? (await import("./execute-observed.ts")).executeObserved
+    : executeDeclared;
+  const execution = await start(run, program, materials, surroundings);
+  for (const content of materials.values()) checkUnchanged(content);
+  return execution;
+}
+
+async function executeDeclared(
+  run: Run,
+  program: Program,
+  materials: ReadonlyMap<string, Content>,
+  surroundings: Surroundings,
+): Promise<Execution> {
   const scratch = await realpath(await mkdtemp(path.join(os.tmpdir(), "receipts-")));
   removeAfterUs(scratch);
   const folder = path.join(scratch, surroundings.folderName);
   try {
-    const materials = await readMaterials(run, surroundings.materialsFolder ?? root);
     await writeMaterials(materials, folder);
     const directory = path.join(folder, run.directory);
     await mkdir(directory, { recursive: true });
     await mkdir(path.join(scratch, "home"), { recursive: true });
-    const ended = await start(run, program, { scratch, folder, directory, surroundings });
-    return { ...ended, materials, ...(await collect(run, folder, materials)) };
+    const launch = launchOf(run, program, { scratch, folder, directory, surroundings });
+    const ended = await runProcess(launch, directory, run);
+    return {
+      ...ended,
+      sandbox: launch.sandbox,
+      materials,
+      ...(await collect(run, folder, materials)),
+    };
   } finally {
     await rm(scratch, { recursive: true, force: true });
   }
 }
 
 /** Reads a run's materials, by name. Throws when one does not exist. */
-export async function readMaterials(run: Run, from: string): Promise<ReadonlyMap<string, Buffer>> {
-  const materials = new Map<string, Buffer>();
-  for (const { name } of run.materials) materials.set(name, await readFile(path.join(from, name)));
-  return materials;
+export async function readMaterials(run: Run, from: string): Promise<ReadonlyMap<string, Content>> {
+  return readInputs(run, from);
 }
 
 async function writeMaterials(
-  materials: ReadonlyMap<string, Buffer>,
+  materials: ReadonlyMap<string, Content>,
   folder: string,
 ): Promise<void> {
-  for (const [name, bytes] of materials) {
+  for (const [name, content] of materials) {
     const target = path.join(folder, name);
     await mkdir(path.dirname(target), { recursive: true });
+    if ("file" in content) await copyFile(content.file, target, constants.COPYFILE_FICLONE);
+    else await writeFile(target, content);
     // A run may start a script of its own.
-    await writeFile(target, bytes, { mode: 0o755 });
+    await chmod(target, 0o755);
   }
-}
-
-async function start(
-  run: Run,
-  program: Program,
-  place: RunDirectories,
-): Promise<Pick<Execution, "exitCode" | "stdout" | "stderr" | "usage" | "sandbox">> {
-  const { sandbox, file, args, environment } = launchOf(run, program, place);
-  const startedOn = new Date().toISOString();
-  const started = performance.now();
-  const child = spawn(file, args, {
-    cwd: place.directory,
-    env: environment,
-    stdio: ["ignore", "pipe", "pipe", "pipe"],
-    timeout: secondsMax * 1000,
-  });
-  const ended = new Promise<number>((resolve, reject) => {
-    child.on("error", reject);
-    child.on("close", (code, signal) =>
-      resolve(code ?? 128 + os.constants.signals[signal ?? "SIGKILL"]),
-    );
-  });
-  endAfterUs(child, "KILL");
-  const [stdout, stderr, peakKilobytes, exitCode] = await Promise.all([
-    written(child.stdout),
-    written(child.stderr),
-    written(child.stdio[3]),
-    ended,
-  ]);
-  const usage = {
-    startedOn,
-    durationMs: Math.round(performance.now() - started),
-    peakMemoryBytes: peakKilobytes.length === 0 ? undefined : Number(peakKilobytes) * 1024,
-  };
-  return { exitCode, stdout, stderr, usage, sandbox };
-}
-
-/** Collects all that a process writes to one of its pipes. */
-function written(pipe: unknown): Promise<Buffer> {
-  if (!(pipe instanceof Readable)) throw new Error("the process was started without this pipe");
-  return buffer(pipe);
 }
 
 async function collect(
   run: Run,
   folder: string,
-  materials: ReadonlyMap<string, Buffer>,
+  materials: ReadonlyMap<string, Content>,
 ): Promise<Pick<Execution, "products" | "undeclared">> {
   const declared = new Map(
     run.products.map(({ name }) => [path.posix.join(run.directory, name), name]),
@@ -155,11 +140,13 @@ async function collect(
   for (const entry of entries.filter((each) => each.isFile())) {
     const absolute = path.join(entry.parentPath, entry.name);
     const name = path.relative(folder, absolute).split(path.sep).join("/");
-    const bytes = await readFile(absolute);
     const product = declared.get(name);
     const material = materials.get(name);
-    if (product !== undefined) products.set(product, bytes);
-    else if (material === undefined || !material.equals(bytes)) undeclared.push(name);
+    const isUnchanged = () =>
+      material !== undefined &&
+      digestOfContent(material) === digestOfContent(readContent(absolute));
+    if (product !== undefined) products.set(product, await readFile(absolute));
+    else if (!isUnchanged()) undeclared.push(name);
   }
   return { products, undeclared: undeclared.sort() };
 }

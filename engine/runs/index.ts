@@ -8,6 +8,7 @@ export { acceptedOutputs, filesOf, type Outputs } from "./accepted.ts";
 export { type Judged, judge, rowOf } from "./compare.ts";
 export { parsedJson, sha256 } from "./differences.ts";
 export { type Execution, execute, plainSurroundings, readMaterials } from "./execute.ts";
+export { bytesOfContent, type Content } from "./inputs/content.ts";
 export { commitOf, machine } from "./machine.ts";
 export { readManifest } from "./manifest-file.ts";
 export { followed } from "./progress.ts";

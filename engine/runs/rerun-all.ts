@@ -9,6 +9,7 @@ import { artifactsDirectory, checkArtifacts, clearArtifacts } from "../ownership
 import { artifactsFolder, inRoot, root } from "../project.ts";
 import { acceptedOutputs, filesOf, type Outputs } from "./accepted.ts";
 import {
+  finding,
   heldToAccepted,
   type Judged,
   judge,
@@ -17,11 +18,16 @@ import {
   withToolChanges,
 } from "./compare.ts";
 import { parsedJson } from "./differences.ts";
+import { entryChanges } from "./entry-changes.ts";
 import type { Execution } from "./execute.ts";
-import { execute, plainSurroundings, readMaterials, strangeSurroundings } from "./execute.ts";
+import { execute, plainSurroundings, strangeSurroundings } from "./execute.ts";
+import type { Content } from "./inputs/content.ts";
+import { readInputs } from "./inputs/read-inputs.ts";
+import { judgeEntry } from "./judge-entry.ts";
 import { type ManifestFile, readManifest } from "./manifest-file.ts";
+import { inDependencyOrder, openPipeline, type Pipeline, withProducers } from "./pipeline.ts";
 import { type Requirements, Unavailable, verdictWithout } from "./requirements.ts";
-import { openMemory } from "./reuse.ts";
+import { type Memory, openMemory } from "./reuse.ts";
 import { writeSandboxes } from "./sandbox-report.ts";
 import { longestFirst } from "./selection.ts";
 import type { Surroundings } from "./starting/launch.ts";
@@ -40,6 +46,8 @@ export type RerunOptions = {
   readonly elsewhere?: boolean;
   /** Take from the last pass what a run gave, while nothing that can change it has changed. */
   readonly reuse?: boolean;
+  /** An execution that has just happened, which counts as cached. */
+  readonly known?: readonly [Run, Execution];
   /** Called as each run begins and ends, for progress. */
   readonly onStarted?: (id: string) => void;
   readonly onJudged: (judged: Judged) => void;
@@ -48,7 +56,7 @@ export type RerunOptions = {
 /** A run that this machine cannot execute: why, and what was accepted of it. */
 type Unexecuted = Outputs & {
   readonly reason: string;
-  readonly materials: ReadonlyMap<string, Buffer>;
+  readonly materials: ReadonlyMap<string, Content>;
 };
 
 /** What a pass over the manifest gave. */
@@ -77,49 +85,91 @@ export async function rerunAll({
   twice,
   elsewhere = false,
   reuse = false,
+  known,
   onStarted,
   onJudged,
 }: RerunOptions): Promise<Rerun> {
   const { text, manifest } = await readManifest();
   const selected = manifest.runs.filter(({ id }) => only(id));
-  checkArtifacts(selected, manifest.runs);
-  const programs = await programsOf(selected, provided);
-  const memory = await openMemory(programs);
-  if (selected.length === manifest.runs.length && !reuse) clearArtifacts(manifest.runs);
+  const pipeline = openPipeline(manifest.runs);
+  // The runs that the selected ones read from execute too, but get no verdict.
+  const neededIds = withProducers(
+    selected.map(({ id }) => id),
+    pipeline,
+  );
+  const needed = manifest.runs.filter(({ id }) => neededIds.has(id));
+  checkArtifacts(needed, manifest.runs);
+  const programs = await programsOf(needed, provided);
+  const memory = await openMemory(programs, pipeline);
+  if (needed.length === manifest.runs.length && !reuse) clearArtifacts(manifest.runs);
+  if (known !== undefined) {
+    memory.remember(...known);
+    await writeArtifacts(...known);
+  }
 
-  const executions = new Map<string, Execution>();
-  const unavailable = new Map<string, Unexecuted>();
+  const results = new Map<string, Done>();
   const requirements = provided.requirements();
-  const context = { programs, requirements, text, twice, elsewhere };
-  const results = await inParallel(longestFirst(selected), async (run) => {
-    const recalled = reuse ? await memory.recall(run) : undefined;
-    const held = recalled && (await heldToAccepted(await judge(run, recalled, text)));
-    // The machine may have caused a failure, by a time-out or a full disk, so the run is tried again.
-    if (recalled !== undefined && held !== undefined && held.verdict !== "fail") {
-      const again = { ...withToolChanges(held), isReused: true };
-      executions.set(run.id, recalled);
-      onJudged(again);
-      return again;
-    }
-    onStarted?.(run.id);
-    const { judged, execution, accepted } = await rerunOne(run, context);
-    if (execution !== undefined) {
-      executions.set(run.id, execution);
-      memory.remember(run, execution);
-    }
-    if (accepted !== undefined) unavailable.set(run.id, accepted);
-    const shown = execution ?? accepted;
+  const context = { programs, requirements, pipeline, text, twice, elsewhere };
+  const executed = async (run: Run) => {
+    if (only(run.id)) onStarted?.(run.id);
+    const done = await rerunOne(run, context);
+    rememberDone(run, done, memory);
+    const shown = done.execution ?? done.accepted;
     if (shown !== undefined) await writeArtifacts(run, shown);
-    onJudged(judged);
-    return judged;
+    return done;
+  };
+  await inDependencyOrder(longestFirst(needed), pipeline, async (run) => {
+    const cached = reuse ? await recalled(run, memory, context) : undefined;
+    const done = cached ?? (await executed(run));
+    pipeline.finished(run, productsOf(done));
+    results.set(run.id, done);
+    if (only(run.id)) onJudged(done.judged);
   }).finally(requirements.close);
-  const judged = new Map(results.map((each) => [each.row.id, each]));
-  const inOrder = selected.flatMap(({ id }) => judged.get(id) ?? []);
-  const rerun = concluded(inOrder, { executions, unavailable }, { text, manifest });
-  await writeReport(rerun.report, manifest);
-  writeSandboxes([...judged.keys()], executions);
+  const passOf = (runs: readonly Run[]) => {
+    const all = runs.flatMap(({ id }) => results.get(id) ?? []);
+    const executions = all.flatMap(({ judged, execution }) =>
+      execution ? [[judged.row.id, execution] as const] : [],
+    );
+    const unavailable = all.flatMap(({ judged, accepted }) =>
+      accepted ? [[judged.row.id, accepted] as const] : [],
+    );
+    const outputs = { executions: new Map(executions), unavailable: new Map(unavailable) };
+    return concluded(
+      all.map(({ judged }) => judged),
+      outputs,
+      { text, manifest },
+    );
+  };
+  const whole = passOf(needed);
+  await writeReport(whole.report, manifest);
+  writeSandboxes([...neededIds], whole.executions);
   await memory.save();
-  return rerun;
+  return needed.length === selected.length ? whole : passOf(selected);
+}
+
+/** Caches an execution. That of an observed run belongs to the inputs and outputs that the run has now. */
+export function rememberDone(run: Run, { judged, execution }: Done, memory: Memory): void {
+  if (execution !== undefined) memory.remember(execution.footprint ? judged.row : run, execution);
+}
+
+/** Returns the outputs that later runs may read. */
+export function productsOf({ judged, execution, accepted }: Done): Outputs["products"] | undefined {
+  return judged.verdict === "fail" ? undefined : (execution ?? accepted)?.products;
+}
+
+/** Judges the cached execution of a run, if there is one. */
+async function recalled(
+  entry: Run,
+  memory: Memory,
+  { pipeline, text }: Required<Context>,
+): Promise<Done | undefined> {
+  const current = pipeline.current(entry);
+  const execution = await memory.recall(current);
+  if (execution === undefined) return undefined;
+  const judged = await judgeEntry(entry, current, execution, text);
+  // The machine may have caused a failure, by a time-out or a full disk, so the run is tried again.
+  if (judged.verdict === "fail") return undefined;
+  return { judged: { ...withToolChanges(judged), isReused: true }, execution };
 }
 
 /** Replaces the artifacts with the outputs of a pass. */
@@ -182,6 +232,8 @@ export function concluded(
 export type Context = {
   readonly programs: Programs;
   readonly requirements: Requirements;
+  /** The default has only the run itself. */
+  readonly pipeline?: Pipeline;
   /** The manifest's. */
   readonly text: string;
   readonly twice: boolean;
@@ -197,10 +249,28 @@ type Done = {
 /** Executes one row and judges it; never throws over what the row does. */
 export async function rerunOne(
   run: Run,
-  { programs, requirements, text, twice, elsewhere = false }: Context,
+  {
+    programs,
+    requirements,
+    pipeline = openPipeline([run]),
+    text,
+    twice,
+    elsewhere = false,
+  }: Context,
 ): Promise<Done> {
   try {
     const program = programs.of(run);
+    if (run.observed) {
+      // A pass whose results are all cached need not load the observer.
+      const { rerunObserved } = await import("./rerun-observed.ts");
+      return await rerunObserved(run, {
+        program,
+        pipeline,
+        requirements,
+        text,
+        twice: twice || elsewhere,
+      });
+    }
     const executed = (surroundings: Surroundings): Promise<Execution> =>
       requirements.provide(run, (environment) =>
         execute(run, program, { ...surroundings, environment }),
@@ -218,8 +288,8 @@ export async function rerunOne(
   } catch (error) {
     const reason = error instanceof Error ? error.message : String(error);
     const isLacking = error instanceof Unavailable;
-    if (isLacking && verdictWithout(process.env) === "unavailable")
-      return withoutIt(run, reason, text);
+    const isSkipped = isLacking && verdictWithout(process.env) === "unavailable";
+    if (isSkipped) return withoutIt(run, reason, { pipeline, text });
     const findings = [
       { part: "process" as const, name: run.id, message: reason, differences: [], differing: 0 },
     ];
@@ -228,8 +298,25 @@ export async function rerunOne(
 }
 
 /** Judges a run that cannot be executed here, and returns its accepted outputs to show. */
-async function withoutIt(run: Run, reason: string, text: string): Promise<Done> {
-  const materials = await readMaterials(run, root);
+async function withoutIt(
+  run: Run,
+  reason: string,
+  { pipeline, text }: { readonly pipeline: Pipeline; readonly text: string },
+): Promise<Done> {
+  const changes = entryChanges(run, pipeline.current(run));
+  if (changes.length > 0) {
+    const findings = [finding("requires", run.requires.join(", "), reason), ...changes];
+    return { judged: { row: run, verdict: "bad", findings } };
+  }
+  let materials: ReadonlyMap<string, Content>;
+  try {
+    materials = readInputs(run, root, pipeline.outputOf);
+  } catch (error) {
+    const findings = [
+      finding("process", run.id, error instanceof Error ? error.message : String(error)),
+    ];
+    return { judged: { row: run, verdict: "fail", findings } };
+  }
   const accepted = await acceptedOutputs(run);
   const judged = judgeUnavailable(run, { materials, accepted, reason }, text);
   if (accepted === undefined) return { judged };

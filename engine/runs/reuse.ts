@@ -1,24 +1,35 @@
-import { createHash } from "node:crypto";
+import { readFileSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { sandboxSchema } from "@receipts/formats/engine/sandboxes.ts";
 import { z } from "zod";
 import { changeFiles } from "../ownership/owned-directory.ts";
 import { artifactsDirectory } from "../ownership/run-files.ts";
-import { artifactsFolder, inRoot } from "../project.ts";
+import { artifactsFolder, inRoot, root } from "../project.ts";
 import { filesOf } from "./accepted.ts";
 import { sha256 } from "./differences.ts";
-import { type Execution, readMaterials } from "./execute.ts";
+import type { Execution } from "./execute.ts";
+import { machineFingerprints, projectFingerprint } from "./fingerprint.ts";
+import { type Content, digestOfContent, knownDigests, stampOf } from "./inputs/content.ts";
+import { readInputs } from "./inputs/read-inputs.ts";
+import { valuesOf } from "./inputs/variables.ts";
+import type { Pipeline } from "./pipeline.ts";
 import { hasBubblewrap } from "./starting/bubblewrap.ts";
+import { programNamed } from "./starting/program.ts";
 import type { Programs } from "./starting/provided.ts";
 import { installedVersion } from "./tools.ts";
+import { installedTracer } from "./tracing/strace.ts";
 
 // What a machine keeps of the runs that it has executed. A run is taken from here while the digest of all
-// that can change its result is the same: never by a time, which a checkout or a copy changes.
+// that can change its result is the same: never by a modification time alone, which a copy can preserve.
 
 const rowSchema = z.strictObject({
   /** Digest of all that the result depends on. */
   key: z.string(),
+  /** For an observed run: the name of its list in `paths`, its project paths, and the digest of their states. */
+  footprint: z
+    .strictObject({ machine: z.string(), project: z.array(z.string()), state: z.string() })
+    .optional(),
   exitCode: z.int(),
   sandbox: sandboxSchema.optional(),
   undeclared: z.array(z.string()),
@@ -34,6 +45,10 @@ const rowSchema = z.strictObject({
 const recordSchema = z.strictObject({
   schema: z.literal("receipts.reuse/1"),
   runs: z.record(z.string(), rowSchema),
+  /** Lists of machine paths. Runs of one program often share a list. */
+  paths: z.record(z.string(), z.array(z.string())).default({}),
+  /** The stamps and digests of large inputs. */
+  digests: z.record(z.string(), z.tuple([z.string(), z.string()])).default({}),
 });
 
 type Kept = z.infer<typeof rowSchema>;
@@ -47,33 +62,65 @@ export type Memory = {
 };
 
 /** Opens what this machine keeps of earlier executions; a record that cannot be read counts as none. */
-export async function openMemory(programs: Programs): Promise<Memory> {
+export async function openMemory(programs: Programs, pipeline: Pipeline): Promise<Memory> {
   const text = await readFile(inRoot(artifactsFolder, "reuse.json"), "utf8").catch(() => "null");
-  const kept = new Map(Object.entries(recorded(text)));
+  const record = recorded(text);
+  const kept = new Map(Object.entries(record.runs));
+  const paths = new Map(Object.entries(record.paths));
+  const unloaded = Object.entries(record.digests);
+  const machineFingerprint = machineFingerprints();
+  const stateOf = (run: Run, machine: string, project: readonly string[]) =>
+    machineFingerprint(paths.get(machine) ?? []) +
+    projectFingerprint(project, pipeline.viewOf(run));
   return {
     async recall(run) {
+      // A pass that reuses no result reuses no digest either.
+      for (const [file, known] of unloaded.splice(0)) knownDigests.set(file, known);
       const row = kept.get(run.id);
-      const materials = await readMaterials(run, inRoot()).catch(() => undefined);
-      if (row === undefined || materials === undefined) return undefined;
-      if (row.key !== keyOf(run, materials, programs)) return undefined;
-      return stored(run, row, materials);
+      if (row === undefined) return undefined;
+      const { machine = "", project = [], state } = row.footprint ?? {};
+      if (run.observed && state !== stateOf(run, machine, project)) return undefined;
+      try {
+        const materials = readInputs(run, root, pipeline.outputOf);
+        return row.key === keyOf(run, materials, programs)
+          ? stored(run, row, materials)
+          : undefined;
+      } catch {
+        // An input, a variable or a stored output is missing. Executing the run reports or repairs that.
+        return undefined;
+      }
     },
     remember(run, execution) {
-      kept.set(run.id, rowOf(run, execution, programs));
+      const row = rowOf(run, execution, programs);
+      kept.set(run.id, row);
+      if (execution.footprint === undefined) return;
+      const project = [...execution.footprint.project];
+      const machine = sha256(Buffer.from(execution.footprint.machine.join("\0")));
+      paths.set(machine, [...execution.footprint.machine]);
+      row.footprint = { machine, project, state: stateOf(run, machine, project) };
     },
     async save() {
-      const runs = Object.fromEntries([...kept].sort(([left], [right]) => (left < right ? -1 : 1)));
-      const bytes = Buffer.from(`${JSON.stringify({ schema: "receipts.reuse/1", runs })}\n`);
+      const used = new Set([...kept.values()].map(({ footprint }) => footprint?.machine));
+      const digests = [...unloaded, ...knownDigests].filter(
+        ([file, [stamp]]) => stampOf(file) === stamp,
+      );
+      const saved = {
+        schema: "receipts.reuse/1",
+        runs: Object.fromEntries([...kept].sort(([left], [right]) => (left < right ? -1 : 1))),
+        paths: Object.fromEntries([...paths].filter(([name]) => used.has(name))),
+        digests: Object.fromEntries(digests),
+      };
+      const bytes = Buffer.from(`${JSON.stringify(saved)}\n`);
       changeFiles(artifactsDirectory(), { write: new Map([["reuse.json", bytes]]) });
     },
   };
 }
 
-function recorded(text: string): Readonly<Record<string, Kept>> {
+function recorded(text: string): Omit<z.infer<typeof recordSchema>, "schema"> {
   try {
-    return recordSchema.parse(JSON.parse(text)).runs;
+    return recordSchema.parse(JSON.parse(text));
   } catch {
-    return {};
+    return { runs: {}, paths: {}, digests: {} };
   }
 }
 
@@ -92,7 +139,7 @@ function rowOf(run: Run, execution: Execution, programs: Programs): Kept {
 }
 
 /** Returns the digest of all that can change what a run gives. */
-function keyOf(run: Run, materials: ReadonlyMap<string, Buffer>, programs: Programs): string {
+function keyOf(run: Run, materials: ReadonlyMap<string, Content>, programs: Programs): string {
   const { directory, command, products, requires, tools = [] } = run;
   const parts = {
     node: process.version,
@@ -104,21 +151,37 @@ function keyOf(run: Run, materials: ReadonlyMap<string, Buffer>, programs: Progr
     requires,
     tools: tools.map(({ name }) => [name, installedVersion(name)]),
     program: programs.identityOf(run),
-    materials: [...materials].map(([name, bytes]) => [name, sha256(bytes)]),
+    materials: [...materials].map(([name, content]) => [name, digestOfContent(content)]),
+    observed: run.observed && settingsOf(run),
   };
-  return createHash("sha256").update(JSON.stringify(parts)).digest("hex");
+  return sha256(Buffer.from(JSON.stringify(parts)));
+}
+
+function settingsOf(run: Run): readonly unknown[] {
+  const { tools = [], products, byproducts, tolerance } = run;
+  const executables = tools.map(({ name }) => programNamed(name));
+  return [
+    process.env["PATH"],
+    installedTracer(),
+    executables.map((program) => program?.kind === "executable" && stampOf(program.file)),
+    valuesOf(run, process.env),
+    [run.directories, run.dependencies, run.temporary, run.normalize, run.exitCode],
+    byproducts.map(({ name }) => name),
+    // The stored outputs may be the accepted ones, in place of those that were close to them.
+    tolerance && [tolerance, [...products, ...byproducts].map(({ digest }) => digest)],
+  ];
 }
 
 /** Returns what an earlier execution wrote, when all of it still lies there as it was written. */
-async function stored(
+function stored(
   run: Run,
   { exitCode, sandbox, undeclared, files, usage }: Kept,
-  materials: ReadonlyMap<string, Buffer>,
-): Promise<Execution | undefined> {
+  materials: ReadonlyMap<string, Content>,
+): Execution | undefined {
   const read = new Map<string, Buffer>();
   for (const [name, digest] of Object.entries(files)) {
-    const bytes = await readFile(inRoot(artifactsFolder, run.id, name)).catch(() => undefined);
-    if (bytes === undefined || sha256(bytes) !== digest) return undefined;
+    const bytes = readFileSync(inRoot(artifactsFolder, run.id, name));
+    if (sha256(bytes) !== digest) return undefined;
     read.set(name, bytes);
   }
   const { "stdout.txt": stdout, "stderr.txt": stderr } = Object.fromEntries(read);

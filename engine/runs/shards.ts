@@ -13,8 +13,11 @@ import { root } from "../project.ts";
 import { filesOf } from "./accepted.ts";
 import { heldToAccepted, type Judged, judge } from "./compare.ts";
 import { parsedJson, sha256 } from "./differences.ts";
-import { type Execution, readMaterials } from "./execute.ts";
+import type { Execution } from "./execute.ts";
+import { type Content, digestOfContent } from "./inputs/content.ts";
+import { type OutputReader, readInputs } from "./inputs/read-inputs.ts";
 import { readManifest } from "./manifest-file.ts";
+import { openPipeline } from "./pipeline.ts";
 import { concluded, type Rerun } from "./rerun-all.ts";
 import { readSandboxes } from "./sandbox-report.ts";
 import { UnusableFile } from "./unusable-file.ts";
@@ -50,18 +53,25 @@ const shardName = "shard.json";
 /** Leaves what the rows of a pass gave in `folder`, for another machine to join. */
 export async function saveShard(
   folder: string,
-  { executions, before }: Pick<Rerun, "executions" | "before">,
+  {
+    executions,
+    before,
+    judged = [],
+  }: Pick<Rerun, "executions" | "before"> & Partial<Pick<Rerun, "judged">>,
 ): Promise<void> {
   const runs: ShardRun[] = [];
   const withheld = withheldInputs(before.runs, root);
   const write = new Map<string, Buffer>();
   for (const [id, execution] of executions) {
+    // The outputs alone do not show that an observed run reads undeclared files, so such a run is left out.
+    if (judged.some(({ row, verdict }) => row.id === id && row.observed && verdict !== "good"))
+      continue;
     for (const [name, bytes] of filesOf(execution)) write.set(`runs/${id}/${name}`, bytes);
     const { exitCode, undeclared, materials, usage } = execution;
     const run = before.runs.find((each) => each.id === id);
     const versions = [...materials].map(([name, bytes]) => [
       name,
-      withheld.has(name) ? withheldVersion(run, name, bytes) : sha256(bytes),
+      withheld.has(name) ? withheldVersion(run, name, bytes) : digestOfContent(bytes),
     ]);
     const { peakMemoryBytes: peak, ...clocks } = usage;
     runs.push({
@@ -99,8 +109,9 @@ export async function joinShards(
   const saved = await readShards(folder, sha256(Buffer.from(file.text)));
   const executions = new Map<string, Execution>();
   const results: Judged[] = [];
+  const { outputOf } = openPipeline(file.manifest.runs);
   for (const run of file.manifest.runs) {
-    const execution = await executionOf(run, saved);
+    const execution = await executionOf(run, saved, outputOf);
     executions.set(run.id, execution);
     const judged = await heldToAccepted(await judge(run, execution, file.text));
     onJudged(judged);
@@ -117,9 +128,9 @@ type SavedRun = {
 type Saved = ReadonlyMap<string, SavedRun>;
 
 /** Identifies a withheld input without its digest. A changed input makes its run `bad`, whatever the change is. */
-function withheldVersion(run: Run | undefined, name: string, bytes: Buffer): string {
+function withheldVersion(run: Run | undefined, name: string, content: Content): string {
   const pinned = run?.materials.find((input) => input.name === name)?.digest?.sha256;
-  return pinned === sha256(bytes) ? "accepted" : "changed";
+  return pinned === digestOfContent(content) ? "accepted" : "changed";
 }
 
 function unusable(problem: string): UnusableFile {
@@ -164,13 +175,14 @@ async function shardFolders(folder: string): Promise<readonly string[]> {
   return entries.filter((entry) => entry.isDirectory()).map(({ name }) => path.join(folder, name));
 }
 
-async function executionOf(run: Run, saved: Saved): Promise<Execution> {
+async function executionOf(run: Run, saved: Saved, outputOf: OutputReader): Promise<Execution> {
   const found = saved.get(run.id);
   if (found === undefined) throw unusable(`${run.id} is in no shard`);
   const { exitCode, undeclared, materials: digests, usage } = found.run;
-  const materials = await readMaterials(run, root);
+  const materials = readInputs(run, root, outputOf);
   for (const [name, bytes] of materials) {
-    if ([sha256(bytes), withheldVersion(run, name, bytes)].includes(digests[name] ?? "")) continue;
+    if ([digestOfContent(bytes), withheldVersion(run, name, bytes)].includes(digests[name] ?? ""))
+      continue;
     throw unusable(`${run.id} ran with a different version of ${name}`);
   }
   const read = (name: string) =>

@@ -1,9 +1,11 @@
-import { readFile } from "node:fs/promises";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { inRoot } from "../project.ts";
 import { acceptedOf, acceptedPath } from "./accepted.ts";
-import { changedInputs, judge, whyNotAccepted } from "./compare.ts";
+import { changedInputs, isUnaccepted, judge, whyNotAccepted } from "./compare.ts";
+import { entryChanges } from "./entry-changes.ts";
+import { type Content, readContent } from "./inputs/content.ts";
 import type { ManifestFile } from "./manifest-file.ts";
+import { inDependencyOrder, openPipeline, type Pipeline } from "./pipeline.ts";
 import { findingText } from "./report.ts";
 import { Unavailable } from "./requirements.ts";
 import { type Memory, openMemory } from "./reuse.ts";
@@ -22,7 +24,12 @@ type RunStatus = {
   readonly reasons: readonly string[];
 };
 
-type Context = { readonly programs: Programs; readonly memory: Memory; readonly text: string };
+type Context = {
+  readonly programs: Programs;
+  readonly memory: Memory;
+  readonly pipeline: Pipeline;
+  readonly text: string;
+};
 
 /** Determines each run's state from digests and cached executions. Executes no run. */
 export async function statusOfRuns(
@@ -30,20 +37,41 @@ export async function statusOfRuns(
   provided: Provided,
 ): Promise<readonly RunStatus[]> {
   const programs = await programsOf(manifest.runs, provided);
-  const context = { programs, memory: await openMemory(programs), text };
-  const statuses: RunStatus[] = [];
-  for (const run of manifest.runs) statuses.push({ id: run.id, ...(await statusOf(run, context)) });
-  return statuses;
+  const pipeline = openPipeline(manifest.runs);
+  const context = { programs, memory: await openMemory(programs, pipeline), pipeline, text };
+  const statuses = new Map<string, RunStatus>();
+  await inDependencyOrder(manifest.runs, pipeline, async (run) => {
+    const producers = pipeline.producersOf(run.id).flatMap((id) => statuses.get(id) ?? []);
+    statuses.set(run.id, {
+      id: run.id,
+      ...afterProducers(await statusOf(run, context), producers),
+    });
+  });
+  return manifest.runs.flatMap(({ id }) => statuses.get(id) ?? []);
+}
+
+/** A run is not known to be current while a run that it reads from is not. */
+function afterProducers(
+  own: Omit<RunStatus, "id">,
+  producers: readonly RunStatus[],
+): Omit<RunStatus, "id"> {
+  const pending = producers.filter(({ state }) => state !== "current");
+  if (pending.length === 0) return own;
+  const reasons = pending.map(({ id, state }) => `reads from ${id}, which is ${state}`);
+  return {
+    state: own.state === "stale" ? "stale" : "unverified",
+    reasons: [...own.reasons, ...reasons],
+  };
 }
 
 async function statusOf(
   run: Run,
-  { programs, memory, text }: Context,
+  { programs, memory, pipeline, text }: Context,
 ): Promise<Omit<RunStatus, "id">> {
   const missing = missingTool(run, programs);
   const notes =
     missing === undefined ? toolChanges(run).map((each) => `this machine has ${each}`) : [missing];
-  const changes = await changedFiles(run);
+  const changes = await changedFiles(run, pipeline);
   if (changes.length > 0) return { state: "stale", reasons: [...changes, ...notes] };
   const cached = missing === undefined ? await memory.recall(run) : undefined;
   if (cached === undefined) {
@@ -66,13 +94,17 @@ function missingTool(run: Run, programs: Programs): string | undefined {
 }
 
 /** Describes the inputs and accepted files that do not match the manifest. */
-async function changedFiles(run: Run): Promise<readonly string[]> {
-  const files = [...run.materials, ...run.products, ...run.byproducts];
-  if (files.some(({ digest }) => digest === undefined)) return ["no accepted result yet"];
-  const materials = new Map<string, Buffer>();
-  for (const { name } of run.materials) {
-    const bytes = await readFile(inRoot(name)).catch(() => undefined);
-    if (bytes !== undefined) materials.set(name, bytes);
+async function changedFiles(run: Run, pipeline: Pipeline): Promise<readonly string[]> {
+  if (isUnaccepted(run)) return ["no accepted result yet"];
+  const declared = entryChanges(run, pipeline.current(run));
+  if (declared.length > 0) return declared.map(findingText);
+  const materials = new Map<string, Content>();
+  for (const { name, from } of run.materials) {
+    try {
+      materials.set(name, from ? pipeline.outputOf(from, name) : readContent(inRoot(name)));
+    } catch {
+      // It is reported as missing.
+    }
   }
   const changes = changedInputs(run, materials).map((each) =>
     materials.has(each.name) ? findingText(each) : `input ${each.name} is missing or unreadable`,

@@ -6,6 +6,9 @@ import { programNamed } from "./starting/program.ts";
 const versions = new Map<string, string | undefined>();
 const secondsMax = 20;
 
+/** The recorded version of a tool that reports none. */
+export const anyVersion = "any";
+
 /**
  * Returns the version that a program of this machine reports, such as `3.11.4`; undefined when it is not
  * there or reports none. Each is asked once.
@@ -30,7 +33,7 @@ function askVersion(name: string): string | undefined {
 /** Throws `Unavailable` when this machine lacks a tool of a run. Another version is no reason to skip it. */
 export function checkTools({ tools = [] }: Pick<Run, "tools">): void {
   for (const { name, version } of tools) {
-    if (installedVersion(name) === undefined && programNamed(name) === undefined) {
+    if (programNamed(name) === undefined && installedVersion(name) === undefined) {
       throw new Unavailable(`${name} ${version} is required, but it is not installed`);
     }
   }
@@ -39,6 +42,7 @@ export function checkTools({ tools = [] }: Pick<Run, "tools">): void {
 /** Describes each tool of a run whose installed version is not the recorded one. */
 export function toolChanges({ tools = [] }: Pick<Run, "tools">): readonly string[] {
   return tools.flatMap(({ name, version }) => {
+    if (version === anyVersion) return [];
     const installed = installedVersion(name);
     if (installed !== undefined && startsWith(installed, version)) return [];
     return [`${name} ${installed ?? "of an unknown version"} instead of ${version}`];
@@ -49,6 +53,7 @@ export function toolChanges({ tools = [] }: Pick<Run, "tools">): readonly string
 export function withInstalledTools(run: Run): Run {
   if (run.tools === undefined) return run;
   const tools = run.tools.map((tool) => {
+    if (tool.version === anyVersion) return tool;
     const installed = installedVersion(tool.name)?.split(".");
     const version = installed?.slice(0, tool.version.split(".").length).join(".");
     return { ...tool, version: version ?? tool.version };

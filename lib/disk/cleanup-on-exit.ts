@@ -19,7 +19,7 @@ while IFS= read -r line; do
       processes=$left ;;
   esac
 done
-for each in $processes; do kill -s "\${each%%:*}" "\${each#*:}"; done
+for each in $processes; do kill -s "\${each%%:*}" -- "\${each#*:}"; done
 for each in $processes; do
   tries=0
   while kill -0 "\${each#*:}" && [ $tries -lt 100 ]; do tries=$((tries + 1)); sleep 0.1; done
@@ -40,11 +40,16 @@ export function removeAfterUs(folder: string): void {
   tell(`folder ${folder}`);
 }
 
-/** Has a process ended by a signal when this one is over and that one is not. */
-export function endAfterUs(child: ChildProcess, signal: "KILL" | "QUIT" | "TERM"): void {
+/** Has a process, or the group that it leads, ended by a signal when this one is over and that one is not. */
+export function endAfterUs(
+  child: ChildProcess,
+  signal: "KILL" | "QUIT" | "TERM",
+  { withGroup = false } = {},
+): void {
   if (child.pid === undefined) return;
-  tell(`process ${signal}:${child.pid}`);
-  void once(child, "exit").then(() => tell(`ended ${child.pid}`));
+  const target = withGroup ? -child.pid : child.pid;
+  tell(`process ${signal}:${target}`);
+  void once(child, "exit").then(() => tell(`ended ${target}`));
 }
 
 function tell(line: string): void {

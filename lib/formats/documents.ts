@@ -3,7 +3,11 @@ import { buildersSchema } from "./engine/builders.ts";
 import { deployDiffSchema } from "./engine/deploy-diff.ts";
 import { executionSchema } from "./engine/execution.ts";
 import { historySchema } from "./engine/history.ts";
-import { firstManifestSchema, secondManifestSchema } from "./engine/manifest.ts";
+import {
+  firstManifestSchema,
+  secondManifestSchema,
+  thirdManifestSchema,
+} from "./engine/manifest.ts";
 import { rerunReportSchema } from "./engine/rerun-report.ts";
 import { sandboxesSchema } from "./engine/sandboxes.ts";
 import { byName } from "./json/published-schema.ts";
@@ -62,6 +66,7 @@ export const documentSchemas: ReadonlyMap<string, z.core.$ZodType> = byName([
   logSchema,
   firstManifestSchema,
   secondManifestSchema,
+  thirdManifestSchema,
   paidSchema,
   parkedSchema,
   raceSchema,

@@ -12,6 +12,8 @@ export async function enginePackage(): Promise<NpmPackage> {
     readme: [
       "quick-start",
       "commands",
+      "inputs",
+      "reproducible-output",
       "markdown",
       "teams",
       "pull-requests",

@@ -3,7 +3,7 @@ import type { Manifest } from "@receipts/formats/engine/manifest.ts";
 import { archiveFile, programFile, programsTakenHome } from "@receipts/formats/site/take-home.ts";
 import { unpackTar } from "modern-tar";
 import type { Rerun } from "receipts/runs/index.ts";
-import { sha256 } from "receipts/runs/index.ts";
+import { sha256, UnusableFile } from "receipts/runs/index.ts";
 import type { NpmPackage } from "../pack/npm-package.ts";
 import { digestOfFiles, type ProgramBuild } from "./program-build.ts";
 import { rerunProgram, runArchive } from "./run-archive.ts";
@@ -32,6 +32,12 @@ export async function takeHomeFiles(
     const shown = executions.get(run.id) ?? unavailable.get(run.id);
     const program = builds.get(run.command[0]);
     if (shown === undefined) throw new Error(`${run.id} was not run`);
+    // This site's run pages and archives claim identical bytes, from the published inputs alone.
+    if (run.observed) {
+      throw new UnusableFile(
+        `deploy-manifest.json: ${run.id} is an observed run, which this site cannot publish. Declare it by hand, as CONTRIBUTING.md describes.`,
+      );
+    }
     // What only this repository has is run again in a copy of it.
     if (program === undefined) continue;
     files.set(archiveFile(run), await runArchive(run, shown, { rerun, program }));

@@ -1,13 +1,13 @@
 import { type Run, titleOf } from "@receipts/formats/engine/manifest.ts";
 import { archiveFile, programFile } from "@receipts/formats/site/take-home.ts";
 import { build } from "esbuild";
-import { filesOf, type Outputs } from "receipts/runs/index.ts";
+import { bytesOfContent, type Content, filesOf, type Outputs } from "receipts/runs/index.ts";
 import { archiveOf } from "../pack/archive.ts";
 import { inRoot, root } from "../paths.ts";
 import type { ProgramBuild } from "./program-build.ts";
 
 /** A run that is published: what it was given and what it gave. */
-type Shown = Outputs & { readonly materials: ReadonlyMap<string, Buffer> };
+type Shown = Outputs & { readonly materials: ReadonlyMap<string, Content> };
 
 /** Packs a run for npm: inputs, results, its manifest entry, its program's digest and `rerun` from `rerunProgram()`. */
 export function runArchive(
@@ -32,7 +32,9 @@ export function runArchive(
       ["program.json", json(program)],
       ["rerun.mjs", rerun],
       ["README.md", Buffer.from(readme(run, version))],
-      ...[...materials].map(([name, bytes]) => [`inputs/${name}`, bytes] as const),
+      ...[...materials].map(
+        ([name, content]) => [`inputs/${name}`, bytesOfContent(content)] as const,
+      ),
       ...[...filesOf(outputs)].map(([name, bytes]) => [`expected/${name}`, bytes] as const),
     ]),
   );

@@ -6,6 +6,7 @@ import { ledgerSubjects } from "./ledger.ts";
 import { publishingSubjects } from "./publishing.ts";
 import { raceSubjects } from "./race.ts";
 import type { Subject } from "./subject.ts";
+import { traceSubject } from "./tracing.ts";
 
 /** Everything here that reads what anybody may have written. */
 export const subjects: readonly Subject[] = [
@@ -16,4 +17,5 @@ export const subjects: readonly Subject[] = [
   ...raceSubjects,
   ...ledgerSubjects,
   ...publishingSubjects,
+  traceSubject,
 ];

@@ -70,6 +70,12 @@ function build(cwd = folder, ...args: readonly string[]) {
   return { status, said: `${stdout}${stderr}` };
 }
 
+function receipts(...args: readonly string[]): void {
+  const { PATH, HOME } = process.env;
+  const bin = installed("receipts/bin/receipts.mjs");
+  execFileSync(process.execPath, [bin, ...args], { cwd: folder, env: { PATH, HOME } });
+}
+
 const built = (name: string) => readFileSync(path.join(folder, "dist", name));
 
 // Like @astrojs/vercel, this adapter copies the site in an integration that it appends.
@@ -99,8 +105,12 @@ describe("a site built with --root, a copying adapter, base and the format prese
     writeFileSync(path.join(folder, "varied.config.mjs"), variedConfig);
     const page = path.join(folder, "src/pages/captions.mdx");
     writeFileSync(page, captions);
+    receipts("add", "steps/first", "--tolerance", "1e-9", "--", "sh", "-c", "echo 0.5 > x.txt");
+    receipts("add", "steps/second", "--", "cat", "x.txt");
+    receipts("accept", "steps/first", "steps/second");
     const { status, said } = build(tmpdir(), "--root", folder, "--config", "varied.config.mjs");
     rmSync(page);
+    receipts("remove", "steps/first", "steps/second");
     expect(status, said).toBe(0);
   });
 
@@ -114,6 +124,13 @@ describe("a site built with --root, a copying adapter, base and the format prese
     expect(links.filter((link) => !existsSync(deployed(link)))).toEqual([]);
     const audit = [deployed("receipts/audit.mjs"), deployed("receipts")];
     expect(spawnSync(process.execPath, audit).status).toBe(0);
+  });
+
+  test("says that a run with a tolerance was not compared byte for byte, and links a pipeline", () => {
+    const pageOf = (id: string) => readFileSync(deployed(`receipts/runs/steps/${id}.html`), "utf8");
+    expect(pageOf("first")).toMatch(/reproduced \(not compared byte for byte\).*relative 1e-9/s);
+    expect(pageOf("second")).toContain("output of steps/first");
+    expect(pageOf("second")).not.toContain("byte for byte");
   });
 
   test("names the sandbox on the run's page, and in no reproducible file", () => {

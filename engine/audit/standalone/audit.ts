@@ -7,7 +7,7 @@ import { claimByCrate, claimByDeploys } from "./deploy-documents.ts";
 import { claimByExecution } from "./execution.ts";
 import { claimByManifest, readRuns, schemaOf } from "./manifest.ts";
 import { executionName, manifestName } from "./names.ts";
-import { gapsOf, withheldGaps } from "./not-checked.ts";
+import { gapsOf, inexactGaps, withheldGaps } from "./not-checked.ts";
 import { type AuditReport, addProblem, statusOf, type Trusted } from "./report.ts";
 import type { TrustedDigests } from "./trusted-digests.ts";
 
@@ -61,7 +61,11 @@ export async function audit(copy: PublishedCopy, options: AuditOptions = {}): Pr
   });
   await findExtraFiles(copy, claims, report, pagesListed);
 
-  report.notChecked.push(...withheldGaps(runs), ...gapsOf(copy, report, pagesListed));
+  report.notChecked.push(
+    ...withheldGaps(runs),
+    ...inexactGaps(runs),
+    ...gapsOf(copy, report, pagesListed),
+  );
   const skipped = claims.size - names.length;
   if (skipped > 0)
     report.notChecked.push({ gap: "skipped", sentence: `${skipped} files that you skipped.` });

@@ -1,11 +1,6 @@
 import { type JsonObject, listOf, parseObject } from "./bytes.ts";
 import { addClaim, type Claims } from "./claims.ts";
-import {
-  executionSchema,
-  firstManifestSchema,
-  manifestName,
-  secondManifestSchema,
-} from "./names.ts";
+import { executionSchema, manifestName, manifestSchemas } from "./names.ts";
 import { type AuditReport, addProblem } from "./report.ts";
 
 type ListedFile = { name: string; sha256: string; bytes?: number; schema?: string };
@@ -23,6 +18,8 @@ export type ManifestRun = {
   products: ListedFile[];
   byproducts: ListedFile[];
   requires: string[];
+  /** Whether outputs are normalized, or compared within a tolerance. */
+  isInexact?: true;
   /** The worker that repeats the run in a browser. */
   worker?: string;
 };
@@ -33,10 +30,10 @@ export function manifestRows(bytes: Uint8Array): ManifestRun[] {
   return listOf(parseObject(bytes)?.["runs"]).flatMap((run) => parseRun(run, schema) ?? []);
 }
 
-/** Returns the version that a manifest is checked against: the first, unless it names the second. */
+/** Returns the version that a manifest is checked against: the first, unless it names a later one. */
 export function schemaOf(bytes: Uint8Array): string {
-  const isSecond = parseObject(bytes)?.["schema"] === secondManifestSchema;
-  return isSecond ? secondManifestSchema : firstManifestSchema;
+  const named = parseObject(bytes)?.["schema"];
+  return manifestSchemas.find((schema) => schema === named) ?? manifestSchemas[0];
 }
 
 /** Returns the well-formed runs of a manifest, and reports the malformed ones. */
@@ -46,7 +43,7 @@ export function readRuns(bytes: Uint8Array, report: AuditReport): ManifestRun[] 
   if (manifest?.["schema"] !== schema) {
     const found =
       manifest === undefined ? "is not a JSON object" : `has schema ${manifest["schema"]}`;
-    const sentence = `${manifestName} ${found}; expected ${firstManifestSchema} or ${secondManifestSchema}. No run was checked.`;
+    const sentence = `${manifestName} ${found}; expected ${manifestSchemas.join(" or ")}. No run was checked.`;
     addProblem(report, "could not check", manifestName, sentence);
     return [];
   }
@@ -64,7 +61,7 @@ function parseRun(run: JsonObject, schema: string): ManifestRun | undefined {
   const { worker } = Object(run["browser"]);
   const inputs = run["materials"];
   if (!Array.isArray(inputs)) return undefined;
-  const withheld = schema === secondManifestSchema ? inputs.filter(isWithheld) : [];
+  const withheld = schema === manifestSchemas[0] ? [] : inputs.filter(isWithheld);
   const published = inputs.filter((input) => !withheld.includes(input));
   const [materials, products, byproducts] = [published, run["products"], run["byproducts"]].map(
     parseFileList,
@@ -83,6 +80,7 @@ function parseRun(run: JsonObject, schema: string): ManifestRun | undefined {
     products,
     byproducts,
     requires: stringsOf(run["requires"]),
+    ...(stringsOf(run["normalize"]).length > 0 || "tolerance" in run ? { isInexact: true } : {}),
     ...(typeof worker === "string" ? { worker } : {}),
   };
 }

@@ -1,6 +1,10 @@
 export const manifestName = "deploy-manifest.json";
 export const sumsName = "SHA256SUMS";
 export const executionName = "execution.json";
-export const firstManifestSchema = "receipts.manifest/1";
-export const secondManifestSchema = "receipts.manifest/2";
+/** Oldest first. */
+export const manifestSchemas = [
+  "receipts.manifest/1",
+  "receipts.manifest/2",
+  "receipts.manifest/3",
+] as const;
 export const executionSchema = "receipts.execution/1";

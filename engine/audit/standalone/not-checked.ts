@@ -63,3 +63,13 @@ export function withheldGaps(runs: readonly ManifestRun[]): NotChecked[] {
       sentence: `Withheld inputs of ${id}: ${withheld.join(", ")}. The run cannot be repeated from this copy, and the published manifest can differ from the one in a checkout.`,
     }));
 }
+
+/** Lists the runs whose outputs need not be identical to the published ones. */
+export function inexactGaps(runs: readonly ManifestRun[]): NotChecked[] {
+  return runs
+    .filter(({ isInexact }) => isInexact)
+    .map(({ id }) => ({
+      gap: "inexact",
+      sentence: `Whether ${id} gives identical bytes: its outputs are normalized or compared within a tolerance. See its entry in ${manifestName}.`,
+    }));
+}

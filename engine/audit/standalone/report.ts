@@ -24,6 +24,7 @@ export type Gap =
   | "kept by the host"
   | "not run"
   | "withheld"
+  | "inexact"
   | "skipped";
 
 export type NotChecked = { gap: Gap; sentence: string };

@@ -45,6 +45,20 @@ export function knownBubblewrapProblem(): string | undefined {
   return [...problems.values()].findLast((problem) => problem !== undefined);
 }
 
+/** Returns the real paths of the directories that the sandbox empties. */
+export function hiddenDirectories(): readonly string[] {
+  return ["/tmp", os.homedir(), root]
+    .filter(existsSync)
+    .map(realPath)
+    .filter((folder) => folder !== "/");
+}
+
+/** Returns the path of `bwrap`. A Node run has no PATH on which to find it. */
+export function bubblewrapFile(): string {
+  const bwrap = programNamed("bwrap");
+  return bwrap?.kind === "executable" ? bwrap.file : "bwrap";
+}
+
 function probe(profile: Profile): string | undefined {
   if (programNamed("bwrap") === undefined) return "bwrap is not installed";
   const command =
@@ -70,20 +84,15 @@ export function inBubblewrap(
   command: readonly string[],
   { readable, writable, directory }: Access,
 ): { readonly file: string; readonly args: readonly string[] } {
-  const hidden = ["/tmp", os.homedir(), root]
-    .filter(existsSync)
-    .map(realPath)
-    .filter((folder) => folder !== "/");
+  const hidden = hiddenDirectories();
   const isNode = profile !== "executable";
   const toolDirectories = isNode
     ? [path.dirname(process.execPath)]
     : (process.env["PATH"] ?? "").split(path.delimiter).filter(path.isAbsolute);
   const tools = installationsOf(toolDirectories, hidden);
   const itself = isNode ? [process.execPath] : [];
-  const bwrap = programNamed("bwrap");
   return {
-    // A Node run has no PATH on which to find it.
-    file: bwrap?.kind === "executable" ? bwrap.file : "bwrap",
+    file: bubblewrapFile(),
     args: [
       ...["--ro-bind", "/", "/", "--dev", "/dev", "--proc", "/proc"],
       ...mountArguments({ hidden, readable: [...tools, ...itself, ...readable], writable }),

@@ -1,6 +1,7 @@
 import path from "node:path";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import type { Sandbox } from "@receipts/formats/engine/sandboxes.ts";
+import type { OutputReader } from "../inputs/read-inputs.ts";
 import type { Environment } from "../requirements.ts";
 import { hasBubblewrap, inBubblewrap } from "./bubblewrap.ts";
 import { systemLocale } from "./locales.ts";
@@ -18,6 +19,8 @@ export type Surroundings = {
   readonly environment?: Environment;
   /** The folder that the materials' names are relative to; the project when left out. */
   readonly materialsFolder?: string;
+  /** Provides the inputs that other runs write; they are in `materialsFolder` when it is left out. */
+  readonly outputOf?: OutputReader;
 };
 
 /** Where a run goes on: `scratch` holds its files in `folder`, and in that is the command's `directory`. */

@@ -3,6 +3,7 @@ import path from "node:path";
 import { decodeManifest, encodeManifest, type Run } from "@receipts/formats/engine/manifest.ts";
 import { publicManifest, withheldInputs } from "receipts/privacy/withheld-inputs.ts";
 import type { Plugin } from "vite";
+import { inputPath } from "../reading/runs.ts";
 import type { Settings } from "./settings.ts";
 
 /** Serves the declared results and sources during development, at the addresses of a built site. */
@@ -41,14 +42,17 @@ function declaredFile(root: string, artifacts: string, name: string): Declared |
   if (name === "deploy-manifest.json") return { path: name, type: "application/json" };
   if (!/^(artifacts|sources)\//.test(name) || !existsSync(manifest)) return undefined;
   const { runs } = decodeManifest(readFileSync(manifest, "utf8"));
-  const file = new Map(runs.flatMap((run) => filesOf(run, artifacts))).get(name);
+  const file = new Map(runs.flatMap((run) => filesOf(run, runs, artifacts))).get(name);
   const isSource = file !== undefined && name.startsWith("sources/");
-  return isSource && withheldInputs(runs, root).has(file.path) ? undefined : file;
+  return isSource && withheldInputs(runs, root).has(name.slice("sources/".length))
+    ? undefined
+    : file;
 }
 
 /** Returns what a run reads and writes, by the name that a built site has for it. */
 function filesOf(
   { id, materials, products }: Run,
+  runs: readonly Run[],
   artifacts: string,
 ): readonly (readonly [string, Declared])[] {
   const written = [
@@ -61,7 +65,11 @@ function filesOf(
   );
   return [
     ...written,
-    ...materials.map(({ name }) => [`sources/${name}`, { path: name, type: plainText }] as const),
+    ...materials.map((input) => {
+      const file = inputPath(runs, input);
+      const stored = input.from === undefined ? file : file.replace(/^artifacts/, artifacts);
+      return [`sources/${input.name}`, { path: stored, type: plainText }] as const;
+    }),
   ];
 }
 

@@ -40,6 +40,13 @@ export function namedRun(runs: readonly ShownRun[], id: string, where?: string):
   );
 }
 
+/** Returns where an input is: at its name, or in `artifacts/` if another run writes it. */
+export function inputPath(runs: readonly Run[], { name, from }: Run["materials"][number]): string {
+  const producer = runs.find(({ id }) => id === from);
+  if (producer === undefined) return name;
+  return `artifacts/${from}/${producer.directory === "." ? name : name.slice(producer.directory.length + 1)}`;
+}
+
 function decodedRuns(manifestText: string, reportText: string): readonly ShownRun[] {
   const manifest = decodeManifest(manifestText);
   const report = rerunReportSchema.parse(JSON.parse(reportText));

@@ -27,12 +27,30 @@ const firstMaterialSchema = z.strictObject({
   bytes: z.int().nonnegative().optional(),
 });
 
-export const materialSchema = firstMaterialSchema.extend({
+const secondMaterialSchema = firstMaterialSchema.extend({
   /**
    * How much of the file is published: its `content`, its name and `digest`, or only its `name`. The default is
    * `name` for a file that git ignores, and `content` for any other.
    */
   publish: z.enum(["content", "digest", "name"]).optional(),
+});
+
+const runId = z.string().regex(/^[a-z0-9-]+(\/[a-z0-9-]+)+$/, "lower-case words joined by / and -");
+
+export const materialSchema = secondMaterialSchema.extend({
+  /** The run whose output this input is. The file in the project is then not read. */
+  from: runId.optional(),
+});
+
+/** An environment variable of a run. */
+const variableSchema = z.strictObject({
+  name: z.string().regex(/^[A-Za-z_][A-Za-z0-9_]*$/, "letters, digits and underscores"),
+  /** Whether the caller's value is used when there is one. Another value is then a changed input. */
+  inherit: z.literal(true).optional(),
+  /** Left out for a secret, which is always the caller's. */
+  value: z.string().optional(),
+  /** The digest of a secret. It is never published. */
+  digest: digest.optional(),
 });
 
 /** A file that a run writes; `name` is relative to the run's directory. */
@@ -53,9 +71,9 @@ export const byproductSchema = z.strictObject({
 export const toolSchema = z.strictObject({ name: z.string().min(1), version: z.string().min(1) });
 
 /** One process: its inputs, its command and its expected outputs. */
-export const runSchema = z.strictObject({
+const secondRunSchema = z.strictObject({
   /** Such as `admission/escrow`: a page, a folder of results and a name at once. */
-  id: z.string().regex(/^[a-z0-9-]+(\/[a-z0-9-]+)+$/, "lower-case words joined by / and -"),
+  id: runId,
   /** By language, such as `en`: at least one. */
   title: z
     .record(
@@ -67,7 +85,7 @@ export const runSchema = z.strictObject({
   directory: z.union([z.literal("."), path]),
   command: z.tuple([z.string().min(1)], z.string()),
   exitCode: z.int().min(0).max(255),
-  materials: z.array(materialSchema),
+  materials: z.array(secondMaterialSchema),
   products: z.array(productSchema),
   byproducts: z.array(byproductSchema),
   /** Services that are started for the run, such as `postgres`. */
@@ -80,20 +98,65 @@ export const runSchema = z.strictObject({
   browser: z.strictObject({ worker: z.string().min(1) }).optional(),
 });
 
+/** The fields that only an observed run may have. */
+const observedFields = {
+  /** Patterns with `*`, `?` and `**`. Each matching file is an input, so a new one is a change. */
+  globs: z.array(path).optional(),
+  /** Directories that exist when the command starts, although they contain no input. */
+  directories: z.array(path).optional(),
+  /** Paths that the command looked for and did not find. A file at one of them is a change. */
+  absent: z.array(path).optional(),
+  /** Directories of libraries, in the project or below `~/`. They are read-only and never published. */
+  dependencies: z.array(path).optional(),
+  /** Patterns of files and directories that the command writes, but that are not results. */
+  temporary: z.array(path).optional(),
+  environment: z.array(variableSchema).optional(),
+  /** Regular expressions. Their matches in text outputs are replaced before the outputs are compared or stored. */
+  normalize: z
+    .array(z.string().refine(isPattern, "a regular expression that does not match empty text"))
+    .optional(),
+  /** The relative difference up to which two decimal numbers in an output count as equal, such as `1e-9`. */
+  tolerance: z
+    .string()
+    .regex(/^(?:0\.\d+|[1-9](?:\.\d+)?e-0*[1-9]\d*)$/, "a number below 1, such as 0.001 or 1e-9")
+    .optional(),
+};
+
+/** A timer cannot wait longer than 24 days. */
+const timeoutMax = 2_000_000;
+
+export const runSchema = secondRunSchema.extend({
+  materials: z.array(materialSchema),
+  /** The time limit in seconds. The default is 300. */
+  timeout: z.int().min(1).max(timeoutMax).optional(),
+  /**
+   * Whether the inputs and outputs come from observing the command. Such a run executes with fixed settings, and
+   * `accept` keeps its inputs and outputs up to date.
+   */
+  observed: z.literal(true).optional(),
+  ...observedFields,
+});
+
 export const firstManifestSchema = z.strictObject({
   schema: z.literal("receipts.manifest/1"),
-  runs: z.array(runSchema.extend({ materials: z.array(firstMaterialSchema) })),
+  runs: z.array(secondRunSchema.extend({ materials: z.array(firstMaterialSchema) })),
 });
 
 /** Version 2 adds `publish` to inputs. */
 export const secondManifestSchema = z.strictObject({
   schema: z.literal("receipts.manifest/2"),
+  runs: z.array(secondRunSchema),
+});
+
+/** Version 3 adds observed runs and `timeout`. */
+export const thirdManifestSchema = z.strictObject({
+  schema: z.literal("receipts.manifest/3"),
   runs: z.array(runSchema),
 });
 
-/** A manifest of either version. */
-export const manifestSchema = secondManifestSchema.extend({
-  schema: z.enum(["receipts.manifest/1", "receipts.manifest/2"]),
+/** A manifest of any version. */
+export const manifestSchema = thirdManifestSchema.extend({
+  schema: z.enum(["receipts.manifest/1", "receipts.manifest/2", "receipts.manifest/3"]),
 });
 
 export type Run = z.infer<typeof runSchema>;
@@ -117,10 +180,17 @@ export function titleOf({ title }: Pick<Run, "title">, language = "en"): string 
 
 /** Returns the oldest version that can express the runs, so that older releases can read as much as possible. */
 export function manifestVersion({ runs }: Pick<Manifest, "runs">): Manifest["schema"] {
-  const usesNewField = runs.some(({ materials }) =>
-    materials.some(({ publish }) => publish !== undefined),
-  );
-  return usesNewField ? "receipts.manifest/2" : "receipts.manifest/1";
+  return newestField(runs)?.schema ?? "receipts.manifest/1";
+}
+
+/** Returns whether a run's outputs can match the accepted ones without being identical to them. */
+export function isInexact({ normalize = [], tolerance }: Run): boolean {
+  return normalize.length > 0 || tolerance !== undefined;
+}
+
+/** Returns whether a run's standard error is discarded, because it is not a result. */
+export function discardsStderr({ observed, byproducts }: Run): boolean {
+  return observed === true && !byproducts.some(({ name }) => name === "stderr");
 }
 
 export function encodeManifest(manifest: Manifest): string {
@@ -133,10 +203,16 @@ export function encodeManifest(manifest: Manifest): string {
  */
 export function decodeManifest(text: string): Manifest {
   const manifest = parseWith(manifestSchema, parsePlainJson(text));
-  if (manifest.schema === "receipts.manifest/1" && manifestVersion(manifest) !== manifest.schema) {
+  const newest = newestField(manifest.runs);
+  if (newest !== undefined && manifest.schema < newest.schema) {
     throw new Error(
-      `/schema: ${manifest.schema} has no "publish" field. Change the schema to receipts.manifest/2.`,
+      `/schema: ${manifest.schema} has no "${newest.field}" field. Change the schema to ${newest.schema}.`,
     );
+  }
+  for (const [index, run] of manifest.runs.entries()) {
+    const field = run.observed ? undefined : observedField(run);
+    if (field === undefined) continue;
+    throw new Error(`/runs/${index}: only an observed run has "${field}". Add "observed": true.`);
   }
   const ids = new Set<string>();
   for (const { id } of manifest.runs) {
@@ -144,4 +220,29 @@ export function decodeManifest(text: string): Manifest {
     ids.add(id);
   }
   return manifest;
+}
+
+/** Returns a field in use that only the newest of the needed versions has. */
+function newestField(runs: readonly Run[]) {
+  for (const run of runs) {
+    const field = (["observed", "timeout"] as const).find((name) => run[name] !== undefined);
+    if (field !== undefined) return { field, schema: "receipts.manifest/3" } as const;
+  }
+  const usesPublish = runs.some(({ materials }) =>
+    materials.some(({ publish }) => publish !== undefined),
+  );
+  return usesPublish ? ({ field: "publish", schema: "receipts.manifest/2" } as const) : undefined;
+}
+
+function observedField(run: Run): string | undefined {
+  if (run.materials.some(({ from }) => from !== undefined)) return "from";
+  return Object.keys(observedFields).find((name) => name in run);
+}
+
+function isPattern(text: string): boolean {
+  try {
+    return !new RegExp(text).test("");
+  } catch {
+    return false;
+  }
 }

@@ -1,0 +1,170 @@
+import { existsSync } from "node:fs";
+import os from "node:os";
+import path from "node:path";
+import { CannotRun } from "@receipts/command-line/world.ts";
+import { type Run, runSchema } from "@receipts/formats/engine/manifest.ts";
+import { withLists } from "../observing/declare.ts";
+import { mediaTypeOf } from "../observing/media-type.ts";
+import type { InputChoices } from "../privacy/input-lists.ts";
+import { root } from "../project.ts";
+import { dependencyPath } from "../runs/inputs/dependencies.ts";
+import { isGlob, isWithin } from "../runs/inputs/globs.ts";
+import { isNeverInput, kindOnDisk, projectViews } from "../runs/inputs/project-view.ts";
+import { inheritedVariable, secretVariable, type Variable } from "../runs/inputs/variables.ts";
+import { programNamed } from "../runs/starting/program.ts";
+import { anyVersion, installedVersion } from "../runs/tools.ts";
+
+/** The flags of `receipts add`. Paths are relative to the working directory. */
+export type AddOptions = InputChoices & {
+  readonly title: string | undefined;
+  readonly exit: number;
+  readonly reads: readonly string[];
+  readonly writes: readonly string[];
+  readonly temporary: readonly string[];
+  readonly dependency: readonly string[];
+  readonly needs: readonly string[];
+  readonly env: readonly string[];
+  readonly "secret-env": readonly string[];
+  readonly stderr: boolean;
+  readonly normalize: readonly string[];
+  readonly tolerance: string | undefined;
+  readonly timeout: number | undefined;
+};
+
+/** The flag behind each field that the manifest's schema can reject. */
+const flags: Readonly<Record<string, string>> = {
+  environment: "--env",
+  materials: "--reads",
+  products: "--writes",
+  title: "--title",
+};
+
+/** Returns the manifest entry that the arguments describe, before any observation. Throws `CannotRun`. */
+export function askedRun(
+  id: string,
+  command: Run["command"],
+  options: AddOptions,
+  runs: readonly Run[],
+): Run {
+  const { title, exit, writes, stderr, normalize, tolerance, timeout } = options;
+  const tools = toolsOf(command[0], options.needs);
+  const environment = variablesOf(options);
+  const directory = inProject(".", "the working directory");
+  const bare: Run = {
+    id,
+    title: { en: title ?? titleFrom(id) },
+    directory,
+    command,
+    exitCode: exit,
+    materials: [],
+    products: [...new Set(writes.map((name) => path.posix.normalize(name)))].map((name) => ({
+      name,
+      mediaType: mediaTypeOf(name),
+    })),
+    byproducts: stderr ? [{ name: "stdout" }, { name: "stderr" }] : [{ name: "stdout" }],
+    requires: [],
+    ...(tools.length === 0 ? {} : { tools }),
+    pages: [],
+    ...(timeout === undefined ? {} : { timeout }),
+    observed: true,
+    ...(environment.length === 0 ? {} : { environment }),
+    ...(normalize.length === 0 ? {} : { normalize: [...normalize] }),
+    ...(tolerance === undefined ? {} : { tolerance }),
+  };
+  const run = withLists(withReads(bare, options, runs), {
+    temporary: options.temporary.map((name) => inProject(name, "--temporary")),
+    dependencies: options.dependency.map(dependencyNamed),
+  });
+  const [issue] = runSchema.safeParse(run).error?.issues ?? [];
+  if (issue === undefined) return run;
+  const field = String(issue.path[0]);
+  throw new CannotRun(`add: invalid ${flags[field] ?? `--${field}`}. Expected: ${issue.message}.`);
+}
+
+/** Returns the choices of `--publish` and `--withhold` as paths in the project. Throws `CannotRun`. */
+export function inputChoices({ publish, withhold }: InputChoices): InputChoices {
+  const fileNamed = (typed: string) => {
+    const name = inProject(typed, "--publish and --withhold");
+    if (kindOnDisk(name) === "file") return name;
+    throw new CannotRun(
+      `add: ${name} is not a file in the project. Pass --publish and --withhold the relative path of an input.`,
+    );
+  };
+  return { publish: publish.map(fileNamed), withhold: withhold.map(fileNamed) };
+}
+
+function withReads(run: Run, options: AddOptions, runs: readonly Run[]): Run {
+  const view = projectViews(runs)(run);
+  const { publish, withhold } = inputChoices(options);
+  const files = new Set([...publish, ...withhold]);
+  const globs: string[] = [];
+  const directories: string[] = [];
+  for (const name of options.reads.map((typed) => inProject(typed, "--reads"))) {
+    const kind = view.kindOf(name);
+    if (kind === "file") files.add(name);
+    else if (kind === "directory") {
+      globs.push(path.posix.join(name, "**"));
+      if (name !== ".") directories.push(name);
+    } else if (isGlob(name)) globs.push(name);
+    else throw new CannotRun(`add: --reads ${name}: no such file or directory in the project.`);
+  }
+  const own = [...files].find(isNeverInput);
+  if (own !== undefined) throw new CannotRun(`add: ${own} cannot be an input. Read a copy of it.`);
+  const materials = [...files].sort().map((name) => ({ name }));
+  return withLists({ ...run, materials }, { globs, directories });
+}
+
+/** Resolves a typed path to its name in the project. */
+function inProject(typed: string, flag: string): string {
+  const name = path.relative(root, path.resolve(typed)).split(path.sep).join("/") || ".";
+  if (!isWithin(name, "..")) return name;
+  throw new CannotRun(`add: ${typed} is not a file in the project. Pass ${flag} a path inside it.`);
+}
+
+function dependencyNamed(typed: string): string {
+  const file = path.resolve(typed.replace(/^~(?=\/)/, os.homedir()));
+  const isInHome = !isWithin(file, root) && file.startsWith(`${os.homedir()}/`);
+  const name = isInHome ? `~${file.slice(os.homedir().length)}` : inProject(typed, "--dependency");
+  if (name !== "." && existsSync(`${dependencyPath(name)}/.`)) return name;
+  throw new CannotRun(
+    `add: --dependency ${typed}: not a directory below the project or your home directory.`,
+  );
+}
+
+function variablesOf(options: AddOptions): Variable[] {
+  const current = (name: string) => {
+    const value = process.env[name];
+    if (value !== undefined) return value;
+    // The argument may be a misplaced secret.
+    throw new CannotRun(
+      `add: the variable ${name.split("=")[0]} is not set. Export it, then pass its name.`,
+    );
+  };
+  const variables = [
+    ...options.env.map((typed): Variable => {
+      const at = typed.indexOf("=");
+      if (at === -1) return inheritedVariable(typed, current(typed));
+      return { name: typed.slice(0, at), value: typed.slice(at + 1) };
+    }),
+    ...options["secret-env"].map((name) => secretVariable(name, current(name))),
+  ];
+  return [...new Map(variables.map((each) => [each.name, each])).values()];
+}
+
+function toolsOf(program: string, needs: readonly string[]): NonNullable<Run["tools"]> {
+  return [...new Set([program, ...needs])].flatMap((name) => {
+    const version = name.includes("/") ? undefined : installedVersion(name);
+    // Pin major and minor only: patch releases should give the same results.
+    if (version !== undefined) return [{ name, version: version.split(".").slice(0, 2).join(".") }];
+    if (!needs.includes(name)) return [];
+    if (!name.includes("/") && programNamed(name) !== undefined)
+      return [{ name, version: anyVersion }];
+    throw new CannotRun(`add: --needs ${name}: no program of that name is on PATH.`);
+  });
+}
+
+/** Turns `cities/most-people` into `Most people`. */
+function titleFrom(id: string): string {
+  const words = (id.split("/").at(-1) ?? id).replaceAll("-", " ");
+  return `${words.slice(0, 1).toUpperCase()}${words.slice(1)}`;
+}

@@ -1,0 +1,95 @@
+import { createHash } from "node:crypto";
+import { closeSync, openSync, readFileSync, readSync, statSync } from "node:fs";
+import { sha256 } from "../differences.ts";
+import { UnusableFile } from "../unusable-file.ts";
+
+/** An input that stays on disk. `stamp` identifies the version that `sha256` belongs to. */
+export type LargeFile = {
+  readonly file: string;
+  readonly length: number;
+  readonly sha256: string;
+  readonly stamp: string;
+};
+
+/** The content of an input. */
+export type Content = Buffer | LargeFile;
+
+/** A larger input is hashed as a stream, and its digest is cached. */
+export const inMemoryBytesMax = 2 ** 20;
+
+/** Node cannot read a larger file at once. */
+const wholeFileBytesMax = 2 ** 31 - 1;
+
+/** Some file systems have timestamps this coarse, so a file this young can change without a new stamp. */
+const timestampMs = 2000;
+
+/** The stamp and the digest of each large file that was hashed, by path. */
+export const knownDigests = new Map<string, readonly [stamp: string, sha256: string]>();
+
+/** Reads a file, or only hashes it if it is large. Throws if it cannot be read. */
+export function readContent(file: string): Content {
+  const { size, ctimeMs } = statSync(file);
+  if (size <= inMemoryBytesMax) return readFileSync(file);
+  const stamp = stampOf(file);
+  const [knownStamp, known] = knownDigests.get(file) ?? [];
+  const isSettled = Date.now() - ctimeMs > timestampMs;
+  const digest = known !== undefined && knownStamp === stamp ? known : streamedDigest(file);
+  if (isSettled) knownDigests.set(file, [stamp, digest]);
+  return { file, length: size, sha256: digest, stamp };
+}
+
+export function digestOfContent(content: Content): string {
+  return "file" in content ? content.sha256 : sha256(content);
+}
+
+/** Returns the bytes of an input. Throws `UnusableFile` if it is too large, or has changed since it was hashed. */
+export function bytesOfContent(content: Content): Buffer {
+  if (!("file" in content)) return content;
+  if (content.length > wholeFileBytesMax) {
+    throw new UnusableFile(
+      `${content.file} is too large to publish. Set "publish": "digest" on this input in the manifest.`,
+    );
+  }
+  const bytes = readFileSync(content.file);
+  checkUnchanged(content);
+  return bytes;
+}
+
+/** Returns the bytes of an input if it is small enough for a comparison of its text. */
+export function comparableBytes(content: Content | undefined): Buffer | undefined {
+  const isSmall = content !== undefined && content.length <= 16 * inMemoryBytesMax;
+  return isSmall ? bytesOfContent(content) : undefined;
+}
+
+/** Throws `UnusableFile` if a large input is no longer the version that was hashed. */
+export function checkUnchanged(content: Content): void {
+  if (!("file" in content) || stampOf(content.file) === content.stamp) return;
+  throw new UnusableFile(`${content.file} changed while it was in use. Run the command again.`);
+}
+
+/**
+ * Returns a text that changes when a file or directory does. It includes the inode's change time, which no copy or
+ * checkout can preserve.
+ */
+export function stampOf(file: string): string {
+  try {
+    const stat = statSync(file, { bigint: true, throwIfNoEntry: false });
+    return stat === undefined ? "" : `${stat.ino}:${stat.size}:${stat.mtimeNs}:${stat.ctimeNs}`;
+  } catch {
+    return "";
+  }
+}
+
+function streamedDigest(file: string): string {
+  const hash = createHash("sha256");
+  const chunk = Buffer.allocUnsafe(inMemoryBytesMax);
+  const descriptor = openSync(file, "r");
+  try {
+    for (let size = readSync(descriptor, chunk); size > 0; size = readSync(descriptor, chunk)) {
+      hash.update(chunk.subarray(0, size));
+    }
+  } finally {
+    closeSync(descriptor);
+  }
+  return hash.digest("hex");
+}

@@ -1,0 +1,92 @@
+import { isUtf8 } from "node:buffer";
+import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { parsedJson } from "./differences.ts";
+
+// Outputs that vary between executions: normalization, the numeric tolerance, and what to tell the user.
+
+const placeholder = "[varies]";
+const linesShown = 3;
+const columnsShown = 160;
+
+/** What to do about outputs that differ between executions. */
+export const variationRemedy =
+  "Seed random numbers, and print timings to standard error. Or allow the difference with `--normalize REGEX`, `--tolerance 1e-9` or, for a log file, `--temporary PATH` (the manifest has fields of the same names).";
+
+/**
+ * Replaces the matches of a run's patterns in a text output; of a pattern with a group, only the first group. In a
+ * JSON document that the placeholder would break, the replacement is `null`.
+ */
+export function normalized({ normalize = [] }: Pick<Run, "normalize">, bytes: Buffer): Buffer {
+  if (normalize.length === 0 || !isText(bytes)) return bytes;
+  const text = bytes.toString();
+  const replaced = (by: string) =>
+    normalize.reduce((result, pattern) => withReplaced(result, pattern, by), text);
+  const marked = replaced(placeholder);
+  const breaksJson = /^\s*[[{]/.test(text) && isJson(text) && !isJson(marked);
+  return Buffer.from(breaksJson && isJson(replaced("null")) ? replaced("null") : marked);
+}
+
+/**
+ * Returns whether two outputs are identical, or differ only in decimal numbers that are within a run's tolerance. Two
+ * integers must always be equal: they are counts, IDs or dates.
+ */
+export function isEquivalent(
+  { tolerance }: Pick<Run, "tolerance">,
+  one: Buffer,
+  other: Buffer,
+): boolean {
+  if (one.equals(other)) return true;
+  if (tolerance === undefined || !isText(one) || !isText(other)) return false;
+  const number = /((?<![\w.])\d+(?:\.\d+)?(?:[eE][+-]?\d+)?(?!\w|\.\d))/;
+  const [left, right] = [one.toString().split(number), other.toString().split(number)];
+  const isClose = (first: string, second: string) => {
+    const [a, b] = [Number(first), Number(second)];
+    const isDecimal = /[.eE]/.test(first + second) && Number.isFinite(a) && Number.isFinite(b);
+    return isDecimal && Math.abs(a - b) <= Number(tolerance) * Math.max(a, b);
+  };
+  return (
+    left.length === right.length &&
+    left.every((part, at) => part === right[at] || (at % 2 === 1 && isClose(part, right[at] ?? "")))
+  );
+}
+
+/** Returns the first lines in which two outputs differ, as `-` and `+` lines. */
+export function differingLines(one: Buffer, other: Buffer): readonly string[] {
+  if (!isText(one) || !isText(other)) {
+    return [`binary files of ${one.length} and ${other.length} bytes`];
+  }
+  const [left, right] = [one.toString().split("\n"), other.toString().split("\n")];
+  const differing = (left.length > right.length ? left : right).flatMap((_, at) =>
+    left[at] === right[at] ? [] : [at],
+  );
+  const lines = differing.slice(0, linesShown).flatMap((at) => {
+    const [before, after] = [left[at] ?? "", right[at] ?? ""];
+    let same = 0;
+    while (same < before.length && before[same] === after[same]) same += 1;
+    const start = Math.max(0, same - columnsShown / 2);
+    const shown = (line: string) =>
+      `${start > 0 ? "…" : ""}${line.slice(start, start + columnsShown).replaceAll(/\p{Cc}/gu, " ")}`;
+    return [`line ${at + 1}:`, `  - ${shown(before)}`, `  + ${shown(after)}`];
+  });
+  const more = differing.length - linesShown;
+  return more > 0 ? [...lines, `and ${more} more`] : lines;
+}
+
+function withReplaced(text: string, pattern: string, by: string): string {
+  let [result, end] = ["", 0];
+  for (const { indices } of text.matchAll(new RegExp(pattern, "dgm"))) {
+    const [from, to] = indices?.[1] ?? indices?.[0] ?? [end, end];
+    if (from < end || from === to) continue;
+    result += text.slice(end, from) + by;
+    end = to;
+  }
+  return result + text.slice(end);
+}
+
+function isText(bytes: Buffer): boolean {
+  return isUtf8(bytes) && !bytes.includes(0);
+}
+
+function isJson(text: string): boolean {
+  return parsedJson(text) !== undefined;
+}

@@ -1,0 +1,44 @@
+import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { expect, test } from "vitest";
+import { english } from "../language/english.ts";
+import { conditionsOf } from "./conditions.ts";
+import { inputPath } from "./runs.ts";
+
+const run: Run = {
+  id: "a/b",
+  title: { en: "B" },
+  directory: "work",
+  command: ["true"],
+  exitCode: 0,
+  materials: [],
+  products: [],
+  byproducts: [],
+  requires: [],
+  pages: [],
+};
+
+test("a receipt states the normalization, the tolerance and the variables, without a secret's digest", () => {
+  const environment = [
+    { name: "YEAR", value: "2025" },
+    { name: "KEY", digest: { sha256: "f".repeat(64) } },
+  ];
+  const inexact: Run = {
+    ...run,
+    observed: true,
+    normalize: ["took .*"],
+    tolerance: "1e-9",
+    environment,
+  };
+  expect(conditionsOf(run, english)).toEqual([]);
+  expect(conditionsOf(inexact, english)).toEqual([
+    expect.stringContaining("/took .*/ was replaced"),
+    expect.stringContaining("relative 1e-9"),
+    "Environment: YEAR=2025, KEY (withheld: not published)",
+    english.noStderr,
+  ]);
+});
+
+test("an input that another run writes is read from that run's outputs", () => {
+  expect(inputPath([run], { name: "work/x.csv", from: "a/b" })).toBe("artifacts/a/b/x.csv");
+  expect(inputPath([run], { name: "work/x.csv" })).toBe("work/x.csv");
+});
