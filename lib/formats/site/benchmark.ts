@@ -46,6 +46,7 @@ export const absenceSchema = z.strictObject({
     "no-pgledger",
     "no-browser",
     "no-spin",
+    "no-dvc",
     "quick",
     "failed",
   ]),

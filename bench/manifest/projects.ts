@@ -1,0 +1,200 @@
+import { spawnSync } from "node:child_process";
+import fs from "node:fs";
+import os from "node:os";
+import path from "node:path";
+import { encodeManifest, type Run } from "@receipts/formats/engine/manifest.ts";
+import { bundleEngine } from "../../scripts/pack/engine-bundle.ts";
+import { type Found, Missing, type Part, paired, type Sample } from "../harness/part.ts";
+import { inTurnsByClock } from "../harness/timing.ts";
+
+// The packaged `receipts` command in projects of a user's size.
+
+const steps = 200;
+const largeBytes = 2 * 2 ** 30;
+
+const dvcRepro = { en: "`dvc repro` on the same steps", ja: "同じステップでの `dvc repro`" };
+
+/** `receipts rerun` beside `dvc repro`, on independent steps that each turn one file into another. */
+export const stepsPart: Part = {
+  name: "steps",
+  slow: true,
+  roundsMax: 3,
+  figures: [
+    {
+      id: "manifest/no-change",
+      title: { en: `${steps} runs, no change`, ja: `${steps} 件の実行、変更なし` },
+      unit: "ms",
+      better: "less",
+      reference: dvcRepro,
+      target: { of: "ratio", limit: 0.3 },
+    },
+    {
+      id: "manifest/one-change",
+      title: { en: `${steps} runs, one changed input`, ja: `${steps} 件の実行、入力を一つ変更` },
+      unit: "ms",
+      better: "less",
+      reference: dvcRepro,
+      target: { of: "ratio", limit: 0.15 },
+    },
+  ],
+  async measure(rounds): Promise<Found> {
+    if (spawnSync("dvc", ["--version"]).status !== 0) throw new Missing("no-dvc");
+    return inScratch(async (top) => {
+      const program = await receiptsProgram(top);
+      const [ours, theirs] = [stepsProject(top, "ours"), stepsProject(top, "theirs")];
+      const receipts = (status: number, ...args: readonly string[]) =>
+        start([process.execPath, program, ...args], ours, status);
+      const dvc = (...args: readonly string[]) => start(["dvc", ...args], theirs, 0);
+      receipts(0, "accept");
+      dvc("init", "--no-scm");
+      // Recording existing outputs gives the same state as a first `dvc repro`, in a fraction of its time.
+      start(["sh", "-c", allSteps.map(({ script }) => script).join(";")], theirs, 0);
+      dvc("commit", "--force");
+      const repro = () => dvc("repro");
+      repro();
+      const still = await inTurnsByClock([() => receipts(0, "rerun"), repro], rounds);
+      let edits = 0;
+      const afterEdit = (project: string, work: () => void) => () => {
+        edits += 1;
+        fs.writeFileSync(path.join(project, "data/7.txt"), `edit ${edits}\n`);
+        work();
+      };
+      const changed = await inTurnsByClock(
+        [afterEdit(ours, () => receipts(1, "rerun")), afterEdit(theirs, repro)],
+        rounds,
+      );
+      const figures = {
+        "manifest/no-change": paired(still[0], still[1]),
+        "manifest/one-change": paired(changed[0], changed[1]),
+      };
+      return { figures };
+    });
+  },
+};
+
+/** The peak memory of `receipts rerun --all`, which hashes a sparse file and executes a run on it. */
+export const largeInputPart: Part = {
+  name: "large-input",
+  slow: true,
+  roundsMax: 2,
+  figures: [
+    {
+      id: "manifest/large-input",
+      title: { en: "peak memory with a 2 GB input", ja: "2 GB の入力での最大メモリー" },
+      unit: "MB",
+      better: "less",
+      reference: { en: "the same run with an empty input", ja: "入力が空の同じ実行" },
+      target: { of: "value", limit: 300 },
+    },
+  ],
+  async measure(rounds): Promise<Found> {
+    return inScratch(async (top) => {
+      const program = await receiptsProgram(top);
+      const report =
+        "data:text/javascript,process.on('exit',()=>console.log(process.resourceUsage().maxRSS))";
+      const peakWith = (bytes: number) => {
+        fs.writeFileSync(path.join(top, "large.bin"), "");
+        fs.truncateSync(path.join(top, "large.bin"), bytes);
+        // The run has no accepted result, which makes no difference to its execution.
+        const printed = start(
+          [process.execPath, `--import=${report}`, program, "rerun", "--all"],
+          top,
+          1,
+        );
+        const size = fs.readFileSync(
+          path.join(top, ".receipts/artifacts/large/size/stdout.txt"),
+          "utf8",
+        );
+        if (Number(size) !== bytes) throw new Error(`the run saw ${size} bytes, not ${bytes}`);
+        return Number(printed.trim().split("\n").at(-1)) / 1000;
+      };
+      writeProject(top, [runOf("large/size", "wc -c < large.bin", "large.bin")]);
+      const samples = Array.from(
+        { length: rounds },
+        (): Sample => ({ value: peakWith(largeBytes), reference: peakWith(0) }),
+      );
+      return { figures: { "manifest/large-input": samples } };
+    });
+  },
+};
+
+const allSteps = Array.from({ length: steps }, (_, at) => {
+  const [input, output] = [`data/${at}.txt`, `out/${at}.txt`];
+  return { name: `step-${at}`, input, output, script: `sort ${input} > ${output}` };
+});
+
+/** Creates a project that both tools can run. */
+function stepsProject(top: string, name: string): string {
+  const project = path.join(top, name);
+  for (const each of ["data", "out"]) fs.mkdirSync(path.join(project, each), { recursive: true });
+  for (const { input } of allSteps) fs.writeFileSync(path.join(project, input), `${input}\nb\na\n`);
+  const stages = allSteps.map(({ name, input, output, script }) => [
+    name,
+    { cmd: script, deps: [input], outs: [output] },
+  ]);
+  fs.writeFileSync(
+    path.join(project, "dvc.yaml"),
+    JSON.stringify({ stages: Object.fromEntries(stages) }),
+  );
+  const runs = allSteps.map(({ name, input, output, script }) => ({
+    ...runOf(`steps/${name}`, script, input),
+    products: [{ name: output, mediaType: "text/plain" }],
+    directories: ["out"],
+  }));
+  writeProject(project, runs);
+  return project;
+}
+
+/** Returns the entry that `receipts add` writes for a script with one input. */
+function runOf(id: string, script: string, input: string): Run {
+  return {
+    id,
+    title: { en: id },
+    directory: ".",
+    command: ["sh", "-c", script],
+    exitCode: 0,
+    materials: [{ name: input }],
+    products: [],
+    byproducts: [{ name: "stdout" }],
+    requires: [],
+    pages: [],
+    observed: true,
+  };
+}
+
+function writeProject(project: string, runs: Run[]): void {
+  fs.mkdirSync(path.join(project, ".receipts"));
+  const manifest = encodeManifest({ schema: "receipts.manifest/3", runs });
+  fs.writeFileSync(path.join(project, "deploy-manifest.json"), manifest);
+}
+
+/** Runs a command and returns its output. Throws unless it exits with `status`. */
+function start([file = "", ...args]: readonly string[], cwd: string, status: number): string {
+  const { CI: _ci, GITHUB_ACTIONS: _actions, RECEIPTS_DEPLOY: _deploy, ...inherited } = process.env;
+  const env = {
+    ...inherited,
+    DVC_NO_ANALYTICS: "1",
+    DVC_TEST: "1",
+    DVC_SITE_CACHE_DIR: path.join(cwd, "../dvc-cache"),
+  };
+  const ran = spawnSync(file, args, { cwd, env, encoding: "utf8" });
+  if (ran.status === status) return ran.stdout;
+  throw new Error(`${args.join(" ")} exited with code ${ran.status}: ${ran.stdout}${ran.stderr}`);
+}
+
+/** Writes the program as it is packaged, and returns its path. */
+async function receiptsProgram(top: string): Promise<string> {
+  fs.mkdirSync(path.join(top, "bin"));
+  for (const [name, bytes] of (await bundleEngine()).files)
+    fs.writeFileSync(path.join(top, "bin", name), bytes);
+  return path.join(top, "bin", "receipts.mjs");
+}
+
+async function inScratch(work: (top: string) => Promise<Found>): Promise<Found> {
+  const top = fs.realpathSync(fs.mkdtempSync(path.join(os.tmpdir(), "receipts-bench-")));
+  try {
+    return await work(top);
+  } finally {
+    fs.rmSync(top, { recursive: true, force: true });
+  }
+}
