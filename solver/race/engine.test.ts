@@ -258,6 +258,19 @@ test("a violation is passed on once while a long race is still running", async (
   ]);
 });
 
+test("inserts into different tables that refer to the same row are independent", async () => {
+  const insert = (table: string) =>
+    sending("begin", ...Array(3).fill(`insert into ${table} values (1)`), "commit");
+  const { race: found, runs } = await race({
+    schema: `create table users (id int primary key); insert into users values (1);
+      create table a (id int references users); create table b (id int references users)`,
+    calls: { ana: insert("a"), ben: insert("b") },
+    rule: () => true,
+  });
+  expect(counts(found)).toEqual(["0 of 70"]);
+  expect(runs).toBeLessThanOrEqual(16);
+});
+
 test.for([
   ["missing", 'The log table "missing" is not an ordinary table of the setup.'],
   ["keys", '"keys" cannot be a log table: two inserts can conflict on keys_pkey.'],

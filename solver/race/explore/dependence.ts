@@ -45,8 +45,8 @@ function clashOnTables(one: Part, other: Part): boolean {
   if (one.what === "end" && other.what === "end") return false;
   if (meet(one.excludes, other.reads) || meet(one.excludes, other.appends)) return true;
   if (other.what === "end") return false;
-  if (one.what === "statement")
-    return meet(one.writes, other.writes) || meet(one.writes, other.appends);
+  if (meet(one.writes, other.writes) || meet(one.writes, other.shares)) return true;
+  if (one.what === "statement") return meet(one.writes, other.appends);
   if (one.writes.size > 0 && other.keepsSnapshot) return true;
-  return meet(one.writes, other.takesSnapshot ? other.reads : other.writes);
+  return other.takesSnapshot && meet(one.writes, other.reads);
 }

@@ -11,6 +11,7 @@ export const programSchema = `
   create table a (id int primary key, n int not null);
   create table b (id int primary key, n int not null);
   create table child (id serial primary key, a int references a on delete cascade);
+  create table tag (a int references a);
   create table late (n int unique deferrable initially deferred, a int references a deferrable initially deferred);
   create table source (n int not null);
   create table early (at timestamptz default now(), xid xid8 default pg_current_xact_id());
@@ -67,6 +68,9 @@ export const features: Readonly<Record<string, readonly (readonly string[])[]>> 
   triggers: [["insert into source values (:n + 1)"], ["select count(*) from source"]],
   "foreign keys": [
     ["insert into child (a) values (1) returning id"],
+    ["insert into tag values (1)"],
+    ["update a set id = 5 where id = 1"],
+    ["select n from a where id = 1 for update skip locked"],
     ["delete from a where id = 1"],
     ["insert into late values (1, 1)"],
     ["select count(*) from child"],

@@ -29,6 +29,8 @@ export type Part = {
   readonly reads: ReadonlySet<number>;
   readonly writes: ReadonlySet<number>;
   readonly excludes: ReadonlySet<number>;
+  /** The tables in `reads` whose rows it locked at most for a foreign key. They are not among `writes`. */
+  readonly shares: ReadonlySet<number>;
   /** The log tables that it only inserted into, and their sequences. They are not among the other sets. */
   readonly appends: ReadonlySet<number>;
 };
@@ -74,6 +76,7 @@ export function emptyPart(side: number, isAlone: boolean): Part {
     reads: none,
     writes: none,
     excludes: none,
+    shares: none,
     appends: none,
   };
 }
@@ -109,8 +112,7 @@ export function footprintOf(
   const end: Part = { ...common, what: "end", reads, writes, excludes };
   if (kind === "end") return { parts: [end], hazards };
   if (kind !== "query") return { parts: [{ ...common, queues: kind === "release" }], hazards };
-  const readsClock = hazards.has("clock");
-  const statement = { ...common, ...statementOf(observed, held, schema), readsClock };
+  const statement = { ...common, ...statementOf({ ...observed, hazards }, held, schema) };
   return { parts: ends ? [statement, end] : [statement], hazards };
 }
 
@@ -133,6 +135,7 @@ function statementOf(observed: Observed, held: Held, schema: Schema): Partial<Pa
     // A wait also depends on the locks that the transaction already has, through the deadlock check.
     ...(waits || isResumed ? { reads, writes, excludes } : touchedBy(observed, held, schema)),
     what: "statement",
+    readsClock: observed.hazards.has("clock"),
     takesSnapshot: !hasOneSnapshot || baseline === undefined,
     keepsSnapshot: waits || (hasOneSnapshot && baseline === undefined && !ends),
     queues: waits,
@@ -148,6 +151,8 @@ export function meet(one: ReadonlySet<number>, other: ReadonlySet<number>): bool
 type Held = Pick<Part, "reads" | "writes" | "excludes"> & {
   /** Whether it has locked, for more than reading, an object that the setup did not create. */
   readonly hasOthers: boolean;
+  /** Those of `writes` that it may have changed, and not only locked rows of. */
+  readonly changes: ReadonlySet<number>;
 };
 
 function heldBy(locks: readonly Lock[], { relations }: Schema): Held {
@@ -161,6 +166,7 @@ function heldBy(locks: readonly Lock[], { relations }: Schema): Held {
   return {
     reads: owners(found),
     writes: owners(written),
+    changes: owners(written.filter(({ mode }) => mode !== "RowShareLock")),
     excludes: owners(found.filter(({ mode }) => mode === "AccessExclusiveLock")),
     hasOthers:
       written.some(({ kind }) => kind === undefined) || found.some(({ kind }) => kind === "f"),
@@ -186,10 +192,10 @@ function hazardsOf({ kind, hazards }: Observed, held: Held, { code, logs }: Sche
  * activity counters moved.
  */
 function touchedBy(
-  { baseline, probe }: Observed,
+  { baseline, probe, hazards }: Observed,
   held: Held,
   { relations, logs }: Schema,
-): Pick<Part, "reads" | "writes" | "excludes" | "appends"> {
+): Pick<Part, "reads" | "writes" | "excludes" | "shares" | "appends"> {
   const [touched, scanned] = [new Set<number>(), new Set<number>()];
   for (const lock of probe?.locks ?? []) {
     const owner = relations.get(lock.relation ?? 0)?.owner;
@@ -202,9 +208,11 @@ function touchedBy(
   const appends = new Set([...touched].filter((oid) => logs.has(oid) && !scanned.has(oid)));
   const narrow = (oids: ReadonlySet<number>) =>
     new Set([...oids].filter((oid) => touched.has(oid) && !appends.has(oid)));
+  const writes = narrow(hazards.has("row locks") ? held.writes : held.changes);
   return {
     reads: narrow(held.reads),
-    writes: narrow(held.writes),
+    writes,
+    shares: new Set([...narrow(held.writes)].filter((oid) => !writes.has(oid))),
     excludes: narrow(held.excludes),
     appends,
   };

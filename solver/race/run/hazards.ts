@@ -6,6 +6,7 @@ import { bareText, kindOf } from "./sql-text.ts";
  * - `clock`: it reads the current time;
  * - `start time`: it reads the time at which its transaction began;
  * - `ids`: it reads transaction ids or snapshots, which reveal the order of first writes;
+ * - `row locks`: it may lock rows with FOR UPDATE or FOR SHARE;
  * - `catalog`: it may change more than rows and sequences;
  * - `session`: it may leave state in the session that only a new connection clears;
  * - `lock timeout`, `other timeout`: it may set a timeout.
@@ -15,6 +16,7 @@ export type Hazard =
   | "clock"
   | "start time"
   | "ids"
+  | "row locks"
   | "catalog"
   | "session"
   | "lock timeout"
@@ -33,6 +35,7 @@ const patterns: readonly (readonly [Hazard, RegExp])[] = [
     /\bnow"?\s*\(|'\s*now\s*'|\b(?:current_time(?:stamp)?|localtime(?:stamp)?|transaction_timestamp)\b/i,
   ],
   ["ids", /xact_id|txid_|_snapshot\b|\bxm(?:in|ax)\b/i],
+  ["row locks", /\bfor\b[\s\S]*\b(?:update|share)\b|\b(?:fetch|move)\b/i],
   ["catalog", /\blo_(?:creat|import|unlink|put|from_bytea|open)/i],
   [
     "session",
