@@ -21,7 +21,7 @@ export type FileOptions = {
   readonly stopsAtFirst?: boolean | undefined;
   /** The tables whose row order does not matter. */
   readonly logs?: readonly string[] | undefined;
-  /** Called once for each level with the result so far, when an order is broken and the race goes on. */
+  /** Called once with the result so far, when the first order is broken and the race goes on. */
   readonly onViolation?: ((race: Race) => void) | undefined;
   /** Called after every order. */
   readonly onRun?: ((level: RaceLevel["level"], runs: number) => void) | undefined;
@@ -55,6 +55,7 @@ async function raceIn(
       return rules.length > 0 ? written : withDefaultRules(written);
     };
     const explored = [];
+    let isReported = false;
     for (const level of levels) {
       const own = rulesJudge(world.observer, file);
       const judge = rules.length > 0 ? own.judge : serialJudge(world, calls, { level, varying });
@@ -66,7 +67,10 @@ async function raceIn(
         runsMax,
         stopsAtFirst,
         onRun: (runs) => onRun?.(level, runs),
-        onViolation: (sofar) => onViolation?.(write([{ level, ...sofar }])),
+        onViolation: (sofar) => {
+          if (!isReported) onViolation?.(write([{ level, ...sofar }]));
+          isReported = true;
+        },
       });
       const isPass = !found.isBroken && found.undecided === undefined;
       const notes = [...(found.notes ?? []), ...(isPass ? own.notes() : [])];
