@@ -58,7 +58,7 @@ export function isUnderstood(name: string): boolean {
 }
 
 /** Returns the names that a text may refer to, in lower case. */
-export function namesIn(text: string): ReadonlySet<string> {
+function namesIn(text: string): ReadonlySet<string> {
   const lower = text.toLowerCase();
   const quoted = [...lower.matchAll(/"([^"]+)"(?=\s*\()/g)].map(([, name = ""]) => name);
   return new Set([...(lower.match(/[\w$\u0080-\uffff]+/g) ?? []), ...quoted]);
