@@ -1,7 +1,11 @@
 import { encodeEvents } from "@receipts/formats/ledger/events.ts";
+import { isCalendarDate } from "@receipts/formats/ledger/ledger-values.ts";
 import { decodeEvents } from "../../ledger/delivery/decode-events.ts";
 import { importSplitwise } from "../../ledger/exchange/splitwise.ts";
+import { formatAmount } from "../../ledger/money/amount.ts";
 import { importWords } from "../../ledger/report/import-words.ts";
+import { readAmount } from "../../ledger/verbs/read-amount.ts";
+import { readDay } from "../../ledger/verbs/read-day.ts";
 import { nearly } from "./mutate.ts";
 import { must, type Subject } from "./subject.ts";
 import { textOf } from "./texts.ts";
@@ -45,4 +49,29 @@ const splitwise: Subject = {
   },
 };
 
-export const ledgerSubjects: readonly Subject[] = [events, splitwise];
+const amount: Subject = {
+  name: "typed amount",
+  inputs: nearly(["1.234,56 EUR", "-€12.50", "¥４，８００", "1,00,000.5 KWD", "12"]),
+  fewRuns: 500,
+  judge: (text) => {
+    const read = readAmount(text, { currencies: ["EUR"] });
+    if (!read.ok) return "refused";
+    const { minor, currency } = read.value;
+    const again = readAmount(`${formatAmount(minor, currency)} ${currency}`, { currencies: [] });
+    must(again.ok && again.value.minor === minor, "the printed amount is read differently");
+    return "taken";
+  },
+};
+
+const day: Subject = {
+  name: "typed date",
+  inputs: nearly(["2026/12/24", "24.12.26", "24 Dec 2026", "10月2日", "yesterday"]),
+  fewRuns: 500,
+  judge: (text) => {
+    const read = readDay(text, { today: "2026-10-03" });
+    must(!read.ok || isCalendarDate(read.value), "not a calendar date");
+    return read.ok ? "taken" : "refused";
+  },
+};
+
+export const ledgerSubjects: readonly Subject[] = [events, splitwise, amount, day];
