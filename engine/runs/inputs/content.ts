@@ -4,7 +4,7 @@ import { sha256 } from "../differences.ts";
 import { UnusableFile } from "../unusable-file.ts";
 
 /** An input that stays on disk. `stamp` identifies the version that `sha256` belongs to. */
-export type LargeFile = {
+type LargeFile = {
   readonly file: string;
   readonly length: number;
   readonly sha256: string;
