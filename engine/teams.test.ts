@@ -171,6 +171,8 @@ test("list prints each run with its command", () => {
 });
 
 test("status reports stale and unverified runs with their reasons, and executes none", () => {
+  // The copy of the project has another PATH and another calc, so its cached results do not count.
+  receipts("rerun");
   expect(receipts("status")).toMatchObject(exits(0, "2 runs, 2 current"));
   installCalc("1.2.0", 8);
   write("job.sh", "echo two\n");

@@ -1,4 +1,9 @@
-import { discardsStderr, isInexact, type Run, type Verdict } from "@receipts/formats/engine/manifest.ts";
+import {
+  discardsStderr,
+  isInexact,
+  type Run,
+  type Verdict,
+} from "@receipts/formats/engine/manifest.ts";
 import type { Words } from "../language/english.ts";
 import { filled } from "../language/words.ts";
 
