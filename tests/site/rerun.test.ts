@@ -106,9 +106,9 @@ describe("a run repeated by something else", () => {
     expect(said.match(/[0-9a-f]{64}/g)?.length).toBeGreaterThanOrEqual(2);
 
     // Both can be taken along, by keyboard, and are what the digests are of.
-    const deployed = await saved("Save the published admission.json");
+    const deployed = await saved("Download the published admission.json");
     expect(deployed).toEqual(builtBytes("artifacts/admission/escrow/admission.json"));
-    const here = await saved("Save the admission.json written here");
+    const here = await saved("Download this browser’s admission.json");
     expect(here.toString()).toContain('"yichus.admission/9"');
     for (const bytes of [deployed, here]) {
       expect(said).toContain(createHash("sha256").update(bytes).digest("hex"));
