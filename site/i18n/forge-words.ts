@@ -6,7 +6,7 @@ const en = {
   fact: "Change one character in any file on this site, and this page detects it.",
   invitation: "Try it on this one.",
   label: (file: string): readonly [string, string] => [file, ": a program’s output. Edit it."],
-  same: "Matches the accepted result",
+  same: "Output matches",
   sameMeans: "The program produced exactly these bytes again when this site was built.",
   changed: (line: number) => `Changed on line ${line}`,
   changedMeans: (digits: number, all: number) =>

@@ -169,7 +169,7 @@ test("what the reader types into a published result is found, and called the rea
   await page.goto(`${server.origin}${base}en/audit/`);
   const light = page.locator("forge-file [role=status]");
   const field = page.locator("forge-file textarea");
-  expect(await light.textContent()).toContain("Matches the accepted result");
+  expect(await light.textContent()).toContain("Output matches");
   await field.press("x");
   await expect.poll(() => light.textContent()).toMatch(/^Changed on line \d+\d+ of 64 digits/);
   expect(await page.locator("forge-file [data-part=digits] b").count()).toBeGreaterThan(32);
@@ -177,7 +177,7 @@ test("what the reader types into a published result is found, and called the rea
   expect(await result()).toContain("You changed artifacts/admission/escrow/stdout.txt yourself.");
   expect(await rowsWith("bad")).toEqual(["admission/escrow bad/good"]);
   await page.locator("forge-file button").press("Enter");
-  await expect.poll(() => light.textContent()).toContain("Matches the accepted result");
+  await expect.poll(() => light.textContent()).toContain("Output matches");
   expect(await field.evaluate((it) => it === document.activeElement)).toBe(true);
 });
 
