@@ -70,7 +70,7 @@ describe("the last ticket", () => {
 
   test("one that waits is answered in the turn that lets it go on", () => {
     const moment = momentIn("last-ticket", [0, 1, 0, 1, 0]);
-    expect(standings(moment).map(({ tag }) => tag)).toEqual(["next", "blocked"]);
+    expect(standings(moment).map(({ tag }) => tag)).toEqual(["next", "waits"]);
     const boxes = courseOf(momentIn("last-ticket", [0, 1, 0, 1, 0, 0])).map(({ boxes: both }) =>
       both.map((box) => box?.says),
     );
