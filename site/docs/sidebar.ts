@@ -4,7 +4,7 @@ import { originalOf, pathOfFile } from "./paths.ts";
 
 type Index = { readonly file: string; readonly text: string };
 
-export type SidebarEntry = {
+type SidebarEntry = {
   readonly label: string;
   /** The page's path without the language. */
   readonly path: string;

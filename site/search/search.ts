@@ -42,7 +42,7 @@ export const foundMax = 20;
 
 /** A manual or an article is a better place to begin than a generated listing or a record. The first match applies. */
 const weights: readonly (readonly [address: RegExp, weight: number])[] = [
-  [/^docs\/(changelog|contributing|architecture|reference)\//, 0.4],
+  [/^docs\/(changelog|contributing|architecture|reference)\//, 0.3],
   [/^docs\/|^(blog|demos|notes)\/./, 1],
 ];
 const otherWeight = 0.3;
