@@ -150,10 +150,11 @@ function conflict(
       return undefined;
     return `${shown} already exists and is not a ${found.by === name ? "regular file" : "directory"}.`;
   }
-  const present = readInside(base, name);
   const entry = owned.entries.get(name);
+  if (found.kind === "nothing" || (entry && mayRestore?.(name, entry.isWritten))) return undefined;
+  const present = readInside(base, name);
   if (present === undefined || (adoptsIdentical && bytes?.equals(present))) return undefined;
-  if (entry && (mayRestore?.(name, entry.isWritten) || matches(present, entry))) return undefined;
+  if (entry && matches(present, entry)) return undefined;
   return notOwned(base, name);
 }
 

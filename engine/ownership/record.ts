@@ -22,6 +22,9 @@ export type Line = z.infer<typeof lineSchema>;
 
 const header = "# receipts.owned/1: the files that receipts may replace or delete. Do not edit.\n";
 
+/** The record that was read last. */
+let parsed = { text: "", entries: new Map<string, Entry>() };
+
 /** Reads a record, skipping damaged lines. Returns undefined if the path is taken by something else. */
 export function readRecord(file: string): Map<string, Entry> | undefined {
   const entries = new Map<string, Entry>();
@@ -31,10 +34,15 @@ export function readRecord(file: string): Map<string, Entry> | undefined {
   const text = readFileSync(file, "utf8");
   // The header itself is incomplete if the first write was interrupted.
   if (!text.startsWith(header) && !header.startsWith(text)) return undefined;
-  for (const each of text.split("\n")) {
+  // One command reads a record many times, and it mostly grows at its end.
+  const isContinued = text.startsWith(parsed.text) && parsed.text.endsWith("\n");
+  for (const [name, entry] of isContinued ? parsed.entries : []) entries.set(name, entry);
+  for (const each of text.slice(isContinued ? parsed.text.length : 0).split("\n")) {
+    if (each === "") continue;
     const line = lineSchema.safeParse(parsedJson(each)).data;
     if (line !== undefined) apply(entries, line);
   }
+  parsed = { text, entries: new Map(entries) };
   return entries;
 }
 

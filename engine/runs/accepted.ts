@@ -1,4 +1,4 @@
-import { readFile } from "node:fs/promises";
+import { existsSync, readFileSync } from "node:fs";
 import path from "node:path";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { changeFiles } from "../ownership/owned-directory.ts";
@@ -24,8 +24,14 @@ export function acceptedPath({ id }: Run, file: string): string {
 }
 
 /** Returns the accepted bytes of one file of a run, if there are any. */
-export function readAccepted(run: Run, file: string): Promise<Buffer | undefined> {
-  return readFile(inRoot(acceptedPath(run, file))).catch(() => undefined);
+export async function readAccepted(run: Run, file: string): Promise<Buffer | undefined> {
+  const absolute = inRoot(acceptedPath(run, file));
+  try {
+    // For hundreds of small files, synchronous reads are several times faster.
+    return existsSync(absolute) ? readFileSync(absolute) : undefined;
+  } catch {
+    return undefined;
+  }
 }
 
 /** Reads a run's accepted files, and lists those that are missing or differ from the row's digests. */

@@ -32,8 +32,10 @@ export function programNamed(name: string, searchPath = process.env["PATH"]): Pr
 
 function isExecutable(file: string): boolean {
   try {
+    // Most directories on PATH lack the file, and an exception for each is slow.
+    if (!statSync(file, { throwIfNoEntry: false })?.isFile()) return false;
     accessSync(file, constants.X_OK);
-    return statSync(file).isFile();
+    return true;
   } catch {
     return false;
   }
