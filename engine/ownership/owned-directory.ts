@@ -151,10 +151,10 @@ function conflict(
     return `${shown} already exists and is not a ${found.by === name ? "regular file" : "directory"}.`;
   }
   const entry = owned.entries.get(name);
-  if (found.kind === "nothing" || (entry && mayRestore?.(name, entry.isWritten))) return undefined;
+  if (entry && mayRestore?.(name, entry.isWritten)) return undefined;
   const present = readInside(base, name);
   if (present === undefined || (adoptsIdentical && bytes?.equals(present))) return undefined;
-  if (entry && matches(present, entry)) return undefined;
+  if (matches(present, entry)) return undefined;
   return notOwned(base, name);
 }
 
@@ -173,7 +173,9 @@ function isEmptied(base: string, name: string, deleted: ReadonlySet<string>): bo
 }
 
 /** Compares a file with its entry. A git checkout with `autocrlf` does not count as a change. */
-function matches(bytes: Buffer, { digests }: Entry): boolean {
+function matches(bytes: Buffer, entry: Entry | undefined): boolean {
+  if (entry === undefined) return false;
+  const { digests } = entry;
   if (digests.includes(sha256(bytes))) return true;
   const withoutReturns = Buffer.from(withoutCarriageReturns(bytes));
   return digests.includes(sha256(withoutReturns));

@@ -27,19 +27,21 @@ let parsed = { text: "", entries: new Map<string, Entry>() };
 
 /** Reads a record, skipping damaged lines. Returns undefined if the path is taken by something else. */
 export function readRecord(file: string): Map<string, Entry> | undefined {
-  const entries = new Map<string, Entry>();
   const stat = lstatSync(file, { throwIfNoEntry: false });
-  if (stat === undefined) return entries;
+  if (stat === undefined) return new Map();
   if (!stat.isFile()) return undefined;
   const text = readFileSync(file, "utf8");
   // The header itself is incomplete if the first write was interrupted.
   if (!text.startsWith(header) && !header.startsWith(text)) return undefined;
-  // One command reads a record many times, and it mostly grows at its end.
+  return parseRecord(text);
+}
+
+/** One command reads a record many times, and it mostly grows at its end, so only the new lines are parsed. */
+function parseRecord(text: string): Map<string, Entry> {
   const isContinued = text.startsWith(parsed.text) && parsed.text.endsWith("\n");
-  for (const [name, entry] of isContinued ? parsed.entries : []) entries.set(name, entry);
+  const entries = new Map(isContinued ? parsed.entries : []);
   for (const each of text.slice(isContinued ? parsed.text.length : 0).split("\n")) {
-    if (each === "") continue;
-    const line = lineSchema.safeParse(parsedJson(each)).data;
+    const line = each === "" ? undefined : lineSchema.safeParse(parsedJson(each)).data;
     if (line !== undefined) apply(entries, line);
   }
   parsed = { text, entries: new Map(entries) };

@@ -16,6 +16,12 @@ const reuseSchema = z.object({
   runs: z.record(z.string(), z.object({ files: z.record(z.string(), z.string()) })),
 });
 
+/** The `reuse.json` that was read last. Each write to the artifacts directory consults it. */
+let parsed: { text: string; cache: z.infer<typeof reuseSchema> | undefined } = {
+  text: "",
+  cache: undefined,
+};
+
 /** Returns the directory of the latest outputs. `runs` are those whose accepted digests identify files there. */
 export function artifactsDirectory(runs: readonly Run[] = []): OwnedDirectory {
   const base = inRoot(artifactsFolder);
@@ -98,7 +104,7 @@ function checkOverlap(run: Run, runs: readonly Run[]): void {
 }
 
 function isBelow(name: string, directory: string): boolean {
-  return name.startsWith(`${directory}/`);
+  return name[directory.length] === "/" && name.startsWith(directory);
 }
 
 function areNested(one: string, other: string): boolean {
@@ -127,7 +133,9 @@ function listedByCache(base: string): readonly (readonly [string, string])[] {
     const start = new RegExp(`^\\{\\s*"schema": ?"receipts\\.${kind}/\\d+"`);
     return bytes && start.test(bytes.toString()) ? [[`${kind}.json`, sha256(bytes)] as const] : [];
   });
-  const cache = reuseSchema.safeParse(parsedJson(String(readInside(base, "reuse.json")))).data;
+  const text = String(readInside(base, "reuse.json"));
+  if (text !== parsed.text) parsed = { text, cache: reuseSchema.safeParse(parsedJson(text)).data };
+  const { cache } = parsed;
   const outputs = Object.entries(cache?.runs ?? {}).flatMap(([id, { files }]) =>
     Object.entries(files).map(([name, digest]) => [`${id}/${name}`, digest] as const),
   );

@@ -69,7 +69,9 @@ export async function openMemory(programs: Programs, pipeline: Pipeline): Promis
   const paths = new Map(Object.entries(record.paths));
   const unloaded = Object.entries(record.digests);
   const machineFingerprint = machineFingerprints();
+  const tracer = installedTracer() ?? "";
   const stateOf = (run: Run, machine: string, project: readonly string[]) =>
+    tracer +
     machineFingerprint(paths.get(machine) ?? []) +
     projectFingerprint(project, pipeline.viewOf(run));
   return {
@@ -162,7 +164,6 @@ function settingsOf(run: Run): readonly unknown[] {
   const executables = tools.map(({ name }) => programNamed(name));
   return [
     process.env["PATH"],
-    installedTracer(),
     executables.map((program) => program?.kind === "executable" && stampOf(program.file)),
     valuesOf(run, process.env),
     [run.directories, run.dependencies, run.temporary, run.normalize, run.exitCode],

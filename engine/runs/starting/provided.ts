@@ -36,6 +36,7 @@ export async function programsOf(
   provided: Provided,
 ): Promise<Programs> {
   const made = await provided.programs(new Set(runs.map(({ command }) => command[0])));
+  const identities = new Map([...made].map(([name, { identity }]) => [name, identity]));
   return {
     of(run) {
       const [name] = run.command;
@@ -44,7 +45,11 @@ export async function programsOf(
       if (program === undefined) throw new Unavailable(`program ${name} was not found on PATH`);
       return program;
     },
-    identityOf: ({ command: [name] }) => made.get(name)?.identity ?? digestOf(programNamed(name)),
+    identityOf({ command: [name] }) {
+      const identity = identities.get(name) ?? digestOf(programNamed(name));
+      identities.set(name, identity);
+      return identity;
+    },
   };
 }
 
