@@ -4,7 +4,9 @@ export type TreeNode = {
   readonly name?: string | null;
   readonly tagName?: string;
   readonly value?: string;
-  readonly position?: { readonly start: { readonly line: number; readonly column: number } };
+  readonly position?:
+    | { readonly start: { readonly line: number; readonly column: number } }
+    | undefined;
   /** The language of a code block. */
   lang?: string | null | undefined;
   /** The words after a code block's language. */
