@@ -32,6 +32,7 @@ const violations = [
   ["solver/interleaving/b.ts", "node:fs", "interleaving checker imports only"],
   ["solver/race/run/a.ts", "../../bosatsu/compile.ts", "independent of Bosatsu"],
   ["solver/race/server/a.ts", "../../../scripts/servers/postgres.ts", "starts its own server"],
+  ["solver/postgres/a.ts", "../race/race-level.ts", "database writer imports only"],
   ["solver/program/a.ts", "../orders/groups.ts", "decides nothing"],
   ["solver/certificate/a.ts", "../admission/admit.ts", "trusts no part of the solver"],
   ["solver/certificate/b.ts", "node:fs", "trusts no part of the solver"],
