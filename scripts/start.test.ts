@@ -79,6 +79,12 @@ test.for([
   expect(existsSync(link)).toBe(isLinked);
 });
 
+test("an npm that runs on the fallback, as npx inside an npm script does, keeps the fallback on PATH", () => {
+  const { link, fallback, run } = checkout({ hasFallback: true });
+  expect(run(link, ["scripts/prepare.mjs"], { npm_node_execpath: fallback }).status).toBe(0);
+  expect(existsSync(link)).toBe(true);
+});
+
 test("a Node that cannot strip types runs scripts and programs through tsx", () => {
   const { run } = checkout({ hasFallback: false });
   const env = { NODE_OPTIONS: "--no-experimental-strip-types" };
