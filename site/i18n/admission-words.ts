@@ -1,6 +1,6 @@
 import type { Admission, AdmissionOperation } from "@receipts/formats/solver/admission.ts";
+import { withoutRepeatedRange } from "@receipts/formats/solver/repeated-range.ts";
 import { inJapanese } from "./model-names.ts";
-import { withoutRepeatedRange } from "./repeated-range.ts";
 import { independenceEn, replayEn, whyEn } from "./why-en.ts";
 import { independenceJa, replayJa, whyJa } from "./why-ja.ts";
 

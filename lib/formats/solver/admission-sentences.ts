@@ -10,6 +10,7 @@ import type {
   PropertyWhy,
 } from "./admission.ts";
 import type { AdmissionInParts } from "./admission-text.ts";
+import { withoutRepeatedRange } from "./repeated-range.ts";
 
 /**
  * Puts an admission into sentences for terminals and pages. Names from the user are not escaped; a caller
@@ -48,7 +49,7 @@ export function sentencesOf(
             ? boundSentences(operation.id, why, scale)
             : propertySentences(operation.id, why),
         ),
-        ...rangeSentence(operation, scale),
+        ...(withoutRepeatedRange(operation) === operation ? rangeSentence(operation, scale) : []),
         ...(operation.fitsAfterWrite === true
           ? [`${operation.id} would fit on its own after this write.`]
           : []),

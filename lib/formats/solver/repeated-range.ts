@@ -1,4 +1,4 @@
-import type { AdmissionOperation } from "@receipts/formats/solver/admission.ts";
+import type { AdmissionOperation } from "./admission.ts";
 
 /** Removes a deferred operation's admissible range if one of its bounds already states the same maximum. */
 export function withoutRepeatedRange(operation: AdmissionOperation): AdmissionOperation {
