@@ -110,6 +110,7 @@ const ja: typeof en = {
     "JSON rules": "JSON のルール",
     "interleaving scenario": "インターリービングのシナリオ",
     schedule: "実行順序",
+    "race file": "競合テストのSQLファイル",
     "events decoder": "イベントの読み取り",
     "Splitwise import": "Splitwise からの取り込み",
     "typed amount": "入力された金額",
@@ -118,6 +119,7 @@ const ja: typeof en = {
     "audit of a damaged copy": "壊れた複製の監査",
     "fragment of the workbench": "受理デモのURL",
     "fragment of a schedule": "実行順序のURL",
+    "strace output": "straceの出力",
   },
 };
 

@@ -72,7 +72,7 @@ const checks: readonly (readonly [string, Readonly<Record<string, readonly strin
   [
     "D9: search leads where it should, and Japanese is set as Japanese",
     {
-      "tests/site/search.test.ts": ["finds while one types, by keyboard"],
+      "tests/site/search.test.ts": ["searches as the reader types"],
       "tests/site/files.test.ts": ["hold no space between two Japanese characters"],
     },
   ],

@@ -38,7 +38,7 @@ test("a post is printed on white, with what is folded, its digests whole, and wh
   await page.emulateMedia({ media: "print", colorScheme: "dark" });
   const seen = await page.evaluate(() => {
     const isSeen = (it: Element) => it.checkVisibility({ contentVisibilityAuto: true });
-    const folded = [...document.querySelectorAll("details:not([open]) > :not(summary)")];
+    const folded = [...document.querySelectorAll("details:not([open]) > :not(summary, .copy)")];
     const link = document.querySelector('.prose a[href^="http"]');
     return {
       paper: getComputedStyle(document.body).backgroundColor,
