@@ -10,6 +10,7 @@ const longest = [
   "tests/deploy/author.test.ts",
   "tests/site/pages.test.ts",
   "tests/packages/packages.test.ts",
+  "tests/packages/quick-starts.test.ts",
   "tests/repository/repository.test.ts",
   "tests/site/ledger-live.test.ts",
   "tests/site/audit-page.test.ts",
@@ -26,6 +27,8 @@ const longest = [
   "tests/programs/bad-input.test.ts",
   "tests/deploy/rerun.test.ts",
   "engine/receipts.test.ts",
+  "engine/observing/observed-runs.test.ts",
+  "solver/race/engine.test.ts",
   "tests/site/faults.test.ts",
   "tests/site/races.test.ts",
   "tests/site/rerun.test.ts",
@@ -44,6 +47,7 @@ const longest = [
 const nightly = [
   "tests/deploy/author.test.ts",
   "tests/packages/from-git.test.ts",
+  "tests/site/faults.test.ts",
   "tests/site/firefox.test.ts",
   "tests/site/zoom.test.ts",
 ];

@@ -122,11 +122,13 @@ async function excessAt(session: CDPSession, width: number): Promise<number> {
 
 /**
  * Every page except redirects. Source pages and documentation each come from one template, so only a few of them
- * are visited.
+ * are visited. So do run pages: every seventh is visited, and all of them nightly.
  */
 function visited(): readonly MadePage[] {
-  return lastingPages().filter(({ address }) => {
+  const isSample = process.env["TEST_WITHOUT_NIGHTLY"] === "1";
+  return lastingPages().filter(({ address }, at) => {
     const path = address.slice(base.length);
+    if (isSample && /^\w+\/runs\/./.test(path)) return at % 7 === 0;
     if (/^\w+\/docs\//.test(path)) return kinds.some(([, kind]) => kind === path);
     return !path.includes("/sources/") || path.startsWith("ja/sources/content/demos/admission/");
   });
