@@ -201,6 +201,7 @@ const unitsInJapanese: Readonly<Record<string, string>> = {
   s: "秒",
   "per second": "件/秒",
   operations: "件",
+  runs: "回",
 };
 
 /** Translates a unit. */

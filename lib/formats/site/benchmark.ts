@@ -60,7 +60,7 @@ const figureSchema = z
     id,
     subject: z.enum(benchmarkSubjects),
     title: words,
-    unit: z.enum(["ms", "s", "kB", "MB", "per second", "operations"]),
+    unit: z.enum(["ms", "s", "kB", "MB", "per second", "operations", "runs"]),
     better: z.enum(["less", "more"]),
     /** What was measured in the same rounds, to compare with. */
     reference: words,
