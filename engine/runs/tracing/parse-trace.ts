@@ -1,7 +1,7 @@
 import path from "node:path";
 
 // Reads the output of `strace -f -y`. A line is a process ID, a call with its arguments, and a result:
-//   7 openat(AT_FDCWD</work>, "a.csv", O_RDONLY) = 3</work/a.csv>
+//   7 openat(AT_FDCWD</project>, "a.csv", O_RDONLY) = 3</project/a.csv>
 
 /** `probe` is a look at a path that exists. `blocked` is a write that a read-only mount refused. */
 type Use = "absent" | "blocked" | "list" | "probe" | "read" | "write";
