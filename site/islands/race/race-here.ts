@@ -1,5 +1,6 @@
 import { defineWidget, partOf } from "../widget/define.ts";
 import { lazy, preload } from "../widget/load.ts";
+import { onControl } from "./on-control.ts";
 
 /**
  * `<race-here data-run="…">` makes a rendered race playable. Its code and data load when the reader first
@@ -13,14 +14,7 @@ defineWidget("race-here", (host) => {
       (player) => player.act(action),
       () => partOf(host, "[data-part=says]").replaceChildren(host.dataset["failure"] ?? ""),
     );
-  host.addEventListener("click", ({ target }) => {
-    const pressed = target instanceof Element ? target.closest<HTMLElement>("[data-does]") : null;
-    if (pressed === null || pressed instanceof HTMLInputElement) return;
-    act(pressed.dataset["does"] ?? "");
-  });
-  host.addEventListener("input", ({ target }) => {
-    if (target instanceof HTMLInputElement) act(`${target.dataset["does"]} ${target.value}`);
-  });
+  onControl(host, act);
   // A link elsewhere on the page may choose the level: `data-race="race/doctors" data-level="1"`.
   for (const link of document.querySelectorAll<HTMLElement>("a[data-race]")) {
     const { race, level } = link.dataset;

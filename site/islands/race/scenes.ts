@@ -1,6 +1,7 @@
 import { decodeRace, type Race } from "@receipts/formats/solver/race.ts";
 import type { Language } from "../../i18n/language.ts";
-import { type ShownRace, shownRace } from "../../views/race/shown-race.ts";
+import type { ShownRace } from "../../views/race/shown-race.ts";
+import { shownRace } from "../../views/race/site-race.ts";
 import { fetchText } from "../widget/load.ts";
 
 /** What a radio button shows: a race at one of its levels. */

@@ -15,7 +15,7 @@ export function controlsOf({ shown, state, start }: Moment): Markup {
 }
 
 /** Renders a button. `aria-disabled` lets a disabled one keep the focus. */
-function control(does: string, label: string, isOff = false): Markup {
+export function control(does: string, label: string, isOff = false): Markup {
   const attributes = { type: "button", "data-does": does, "aria-disabled": isOff && "true" };
   return element("button", attributes, label);
 }

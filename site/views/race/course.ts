@@ -6,7 +6,7 @@ import {
 } from "@receipts/formats/solver/race-walk.ts";
 import type { Watched } from "../../i18n/race-stories.ts";
 import type { StatementWords } from "../../i18n/race-words.ts";
-import { leftAt, type Moment, type ShownRace } from "./shown-race.ts";
+import { leftAt, levelAt, type Moment, type ShownRace } from "./shown-race.ts";
 
 /** What one transaction did in a turn, in the words of a box. */
 export type Box = {
@@ -31,10 +31,11 @@ export type Standing =
   | { readonly tag: "waits" | "done" | "refused" };
 
 /** Returns the boxes and values of each turn. A blocked statement's answer appears in the turn that unblocks it. */
-export function courseOf({ shown, turns, start }: Moment): readonly Drawn[] {
+export function courseOf({ shown, state, turns, start }: Moment): readonly Drawn[] {
   const { words, race, watched } = shown;
   const sent: (RaceStatement | undefined)[] = race.transactions.map(() => undefined);
-  let isLost = isHopeless(shown, start);
+  // Without counts, the nodes lack orders that may keep the rule, so no turn is marked as too late.
+  let isLost = levelAt(race, state.level).orders === null || isHopeless(shown, start);
   let before = valuesIn(watched, committedTables(race, race.initial));
   return turns.map((turn) => {
     sent[turn.who] = turn.statement;
@@ -83,7 +84,7 @@ function boxOf(shown: ShownRace, statement: RaceStatement, answer: RaceAnswer): 
   const values = answer.rows?.flat().map(valueText);
   const isNothing = values === undefined ? / 0$/.test(answer.done) : values.length === 0;
   const said = isNothing ? deed.nothing : deed.did;
-  return { kind: kindOf(statement), says: said.replace("#", (values ?? []).join(", ")) };
+  return { kind: kindOf(statement), says: said.replace("#", () => (values ?? []).join(", ")) };
 }
 
 /** Returns the description of a statement, from the race's story or else the generic ones. */

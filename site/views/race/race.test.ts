@@ -7,7 +7,8 @@ import { htmlOf } from "../../markup/html.ts";
 import { courseOf, standings } from "./course.ts";
 import { type Choices, turnsOf } from "./orders.ts";
 import { racePart, racePartNames } from "./race-parts.ts";
-import { clearestOrder, type Moment, momentOf, shownRace } from "./shown-race.ts";
+import { clearestOrder, type Moment, momentOf } from "./shown-race.ts";
+import { shownRace } from "./site-race.ts";
 
 const folder = new URL("../../../lib/formats/solver/golden/races/", import.meta.url);
 const races = readdirSync(folder).map((file) => ({

@@ -1,13 +1,7 @@
 import type { Race } from "@receipts/formats/solver/race.ts";
-import {
-  type OrdersLeft,
-  ordersLeft,
-  turnsAt,
-  type WalkedTurn,
-} from "@receipts/formats/solver/race-walk.ts";
-import type { Language } from "../../i18n/language.ts";
-import { type RaceStory, raceStory, type Watched } from "../../i18n/race-stories.ts";
-import { type RaceWords, raceWords } from "../../i18n/race-words.ts";
+import { type OrdersLeft, turnsAt, type WalkedTurn } from "@receipts/formats/solver/race-walk.ts";
+import type { RaceStory, Watched } from "../../i18n/race-stories.ts";
+import type { RaceWords } from "../../i18n/race-words.ts";
 import { type Choices, type Numbered, numbered, turnsOf } from "./orders.ts";
 
 /** A race with its texts and precomputed counts. */
@@ -34,33 +28,8 @@ export type RaceState = {
   readonly isRevealed: boolean;
 };
 
-export type Asked = {
-  readonly language: Language;
-  readonly run: string;
-  readonly document: string;
-};
-
-export function shownRace(race: Race, { language, run, document }: Asked): ShownRace {
-  const words = raceWords[language];
-  const rule = race.rules.map(({ name }) => name).join("; ");
-  const story = raceStory(language, run) ?? {
-    failing: words.failing,
-    broken: words.broken(rule),
-    kept: words.kept(rule),
-  };
-  return {
-    race,
-    words,
-    story,
-    names: race.transactions.map((name) => name.slice(0, 1).toUpperCase() + name.slice(1)),
-    watched: story.watched ?? changing(race),
-    left: ordersLeft(race),
-    document,
-  };
-}
-
 /** Returns the columns that are not the same in all states of the committed tables. */
-function changing({ tables, committed, contents }: Race): readonly Watched[] {
+export function changing({ tables, committed, contents }: Race): readonly Watched[] {
   return tables.flatMap(({ name, columns }, table) =>
     columns.flatMap((column, at) => {
       const seen = committed.map((state) =>

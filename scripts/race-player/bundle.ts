@@ -1,0 +1,27 @@
+import { build } from "esbuild";
+import { inRoot, root } from "../paths.ts";
+
+/** The bundle is committed, because the solver imports nothing from the site and runs without a build step. */
+export const playerFile = inRoot("solver", "race", "page", "player.generated.json");
+
+/** Returns the text of that file: the script and the styles of a race report, as lines that diff and merge well. */
+export async function bundlePlayer(): Promise<string> {
+  const [script, style] = await Promise.all(
+    ["site/islands/race/report-here.ts", "site/styles/race-report.css"].map(linesOf),
+  );
+  return `${JSON.stringify({ script, style }, null, 1)}\n`;
+}
+
+async function linesOf(entry: string): Promise<readonly string[]> {
+  const { outputFiles } = await build({
+    absWorkingDir: root,
+    entryPoints: [entry],
+    write: false,
+    bundle: true,
+    format: "iife",
+    target: "es2023",
+  });
+  const lines = outputFiles.flatMap(({ text }) => text.split("\n"));
+  // Comments name each source by its real path, which depends on how the workspaces are linked.
+  return lines.map((line) => line.trim()).filter((line) => !/^(?:\/\/.*|\/\*.*\*\/|)$/.test(line));
+}

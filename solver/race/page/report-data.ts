@@ -1,0 +1,66 @@
+import type { Race, RaceEnd, RaceLevel } from "@receipts/formats/solver/race.ts";
+import type { RaceReport, ReportedPass } from "@receipts/formats/solver/race-report.ts";
+import { isBroken, passesOf } from "@receipts/formats/solver/race-walk.ts";
+import { isBrokenUncounted, overlapLabel, undecidedText } from "../report/search-text.ts";
+import { holdsText } from "../report/text.ts";
+import { hasError } from "../result/errors.ts";
+import { serialRule } from "../serial.ts";
+
+const strictRule = "no database error occurs (--strict)";
+
+/** Returns the verdict of each pass, and the result in the form that the player steps through. */
+export function reportOf(race: Race, isStrict: boolean): RaceReport {
+  const levels = race.levels.flatMap(passesOf);
+  const isStrictError = (end: RaceEnd) => isStrict && hasError(end);
+  const passes = levels.map((pass): ReportedPass => {
+    const failure = pass.outcomes.find(isBroken) ?? pass.outcomes.find(isStrictError);
+    return {
+      label: race.levels.includes(pass) ? pass.level : `${pass.level}, ${overlapLabel}`,
+      ...verdictOf(race, pass, isStrict),
+      failure: failure?.clearest,
+    };
+  });
+  const candidates = [
+    levels.findIndex(({ outcomes }) => outcomes.some(isBroken)),
+    passes.findIndex(({ failure }) => failure !== undefined),
+    passes.findIndex(({ kind }) => kind !== "good"),
+  ];
+  const rules = race.rules.map(({ name, sql }) => ({
+    name: name === serialRule ? "the outcome matches a serial order" : name,
+    sql,
+  }));
+  const nodes = race.nodes.map((node) =>
+    !Array.isArray(node) && isStrictError(node)
+      ? { ...node, broken: [...node.broken, rules.length] }
+      : node,
+  );
+  return {
+    race: {
+      ...race,
+      rules: isStrict ? [...rules, { name: strictRule, sql: null }] : rules,
+      levels: levels.map(({ overlap: _, ...pass }) => pass),
+      nodes,
+    },
+    passes,
+    opening: candidates.find((at) => at >= 0) ?? 0,
+  };
+}
+
+function verdictOf(
+  race: Race,
+  pass: RaceLevel,
+  isStrict: boolean,
+): Pick<ReportedPass, "kind" | "verdict"> {
+  const { orders, broken, outcomes } = pass;
+  if (orders === null) {
+    return isBrokenUncounted(pass)
+      ? { kind: "bad", verdict: `BROKEN, not counted: ${undecidedText(pass)}` }
+      : { kind: "unknown", verdict: `NOT DECIDED: ${undecidedText(pass)}` };
+  }
+  if (broken !== "0") {
+    return { kind: "bad", verdict: `BROKEN in ${broken} of ${orders} interleavings` };
+  }
+  return isStrict && outcomes.some(hasError)
+    ? { kind: "bad", verdict: `FAILED (--strict): ${holdsText(race, pass)}` }
+    : { kind: "good", verdict: holdsText(race, pass) };
+}
