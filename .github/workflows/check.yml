@@ -22,6 +22,7 @@ jobs:
           node-version-file: .node-version
           package-manager-cache: false
       - run: npm ci --cache "$RUNNER_TEMP/npm"
+      - run: .github/install-bubblewrap.sh
       # The runner image has PostgreSQL and conda.
       - run: |
           conda=$(command -v micromamba || command -v conda)

@@ -48,6 +48,7 @@ jobs:
           node-version-file: .node-version
           package-manager-cache: false
       - run: npm ci --cache "$RUNNER_TEMP/npm"
+      - run: .github/install-bubblewrap.sh
       - run: npm run rerun -- --twice --shard "$SHARD" --save build/shard
         env:
           RECEIPTS_DEPLOY: "1"
@@ -60,6 +61,7 @@ jobs:
           retention-days: 1
 
   # Another system, another processor: what it says of each row is published, whatever it says.
+  # macOS has no bubblewrap, so a run that starts processes is unavailable there.
   second:
     needs: check
     continue-on-error: true
@@ -104,6 +106,7 @@ jobs:
           node-version-file: .node-version
           package-manager-cache: false
       - run: npm ci --cache "$RUNNER_TEMP/npm"
+      - run: .github/install-bubblewrap.sh
       - if: needs.runs.result == 'success'
         uses: actions/download-artifact@3e5f45b2cfb9172054b4087a40e8e0b5a5461e7c # v8.0.1
         with:

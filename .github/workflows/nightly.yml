@@ -25,6 +25,7 @@ jobs:
           node-version-file: .node-version
           package-manager-cache: false
       - run: npm ci --cache "$RUNNER_TEMP/npm"
+      - run: .github/install-bubblewrap.sh
       - id: pages
         uses: actions/configure-pages@45bfe0192ca1faeb007ade9deae92b16b8254a0d # v6.0.0
       # What stands for the site on a machine of one's own has been signed by nobody.
@@ -70,6 +71,7 @@ jobs:
           node-version: current
           package-manager-cache: false
       - run: npm ci --cache "$RUNNER_TEMP/npm"
+      - run: .github/install-bubblewrap.sh
       - run: npm run rerun
         env:
           RECEIPTS_DEPLOY: "1"
@@ -89,6 +91,7 @@ jobs:
           node-version: 22.12.0
           package-manager-cache: false
       - run: npm ci --cache "$RUNNER_TEMP/npm"
+      - run: .github/install-bubblewrap.sh
       - run: npm run build
         env:
           RECEIPTS_DEPLOY: "1"
@@ -113,6 +116,7 @@ jobs:
           node-version-file: .node-version
           package-manager-cache: false
       - run: npm ci --cache "$RUNNER_TEMP/npm"
+      - run: .github/install-bubblewrap.sh
       - run: |
           conda=$(command -v micromamba || command -v conda)
           "$conda" create --yes --quiet --prefix "$RUNNER_TEMP/tools" --override-channels --channel conda-forge "$PACKAGE"

@@ -24,6 +24,7 @@ jobs:
           node-version-file: .node-version
           package-manager-cache: false
       - run: npm ci --cache "$RUNNER_TEMP/npm"
+      - run: .github/install-bubblewrap.sh
       - id: results
         uses: ./
         with:

@@ -244,7 +244,7 @@ describe("a deploy", () => {
 const recorded = path.join(scratch, "calls.txt");
 const bin = path.join(scratch, "bin");
 mkdirSync(bin);
-for (const program of ["npm", "gh", "curl"]) {
+for (const program of ["npm", "gh", "curl", "sudo", "bwrap"]) {
   const file = path.join(bin, program);
   const answer = 'printf "%s" "$ANSWER"';
   writeFileSync(file, `#!/bin/bash\nprintf '%s\\n' "${program} $*" >> "${recorded}"\n${answer}\n`);
@@ -273,6 +273,36 @@ function stepWith(file: string, job: string, text: string): Step | undefined {
 
 describe("the texts of the steps, run as they are committed", () => {
   const live = { LIVE: "https://nobody.github.io/receipts/", GITHUB_REPOSITORY: "nobody/receipts" };
+
+  test("every Ubuntu job that executes all runs installs bubblewrap first", () => {
+    const executesAll = /npm (test|run build|run rerun(?!.*--only))|--rerun|^\.\/$/;
+    const jobs = files.flatMap((file) =>
+      Object.entries(readWorkflow(file).workflow.jobs).flatMap(([name, job]) => {
+        const texts = job.steps.map(({ run, uses }) => run ?? uses ?? "");
+        const at = texts.findIndex((text) => executesAll.test(text));
+        const isUbuntu = job["runs-on"]?.startsWith("ubuntu") === true;
+        return at >= 0 && isUbuntu ? [{ name: `${file}/${name}`, before: texts.slice(0, at) }] : [];
+      }),
+    );
+    expect(jobs.length).toBeGreaterThan(0);
+    for (const { name, before } of jobs) {
+      expect(before, name).toContain(".github/install-bubblewrap.sh");
+    }
+  });
+
+  test("the bubblewrap step changes a hosted runner, and no other machine", () => {
+    const step = stepWith("deploy.yml", "build", "bubblewrap");
+    expect(callsOf(step, root)).toEqual({ ok: true, calls: [""] });
+    expect(callsOf(step, root, { RUNNER_ENVIRONMENT: "github-hosted" })).toEqual({
+      ok: true,
+      calls: [
+        "sudo apt-get update -qq",
+        expect.stringMatching(/^sudo apt-get install .* bubblewrap$/),
+        "sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0",
+        expect.stringMatching(/^bwrap .* bwrap .* true$/),
+      ],
+    });
+  });
 
   test("build executes all, or joins what shards have left", () => {
     const folder = mkdtempSync(path.join(scratch, "build-"));
