@@ -4,6 +4,7 @@ import * as core from "@actions/core";
 import { complain, say } from "@receipts/command-line/terminal.ts";
 import { encodeBuilders } from "@receipts/formats/engine/builders.ts";
 import { encodeDeployDiff } from "@receipts/formats/engine/deploy-diff.ts";
+import { needsPostgres } from "@receipts/formats/site/run-requirements.ts";
 import { mayReuse } from "receipts";
 import { withheldInputs } from "receipts/privacy/withheld-inputs.ts";
 import { inRoot } from "receipts/project.ts";
@@ -205,7 +206,7 @@ async function build(options: Options): Promise<number> {
 }
 
 async function installRequirements(runs: readonly Judged["row"][]): Promise<void> {
-  if (runs.some(({ requires }) => requires.includes("postgres"))) await findOrInstallPostgres();
+  if (runs.some(needsPostgres)) await findOrInstallPostgres();
 }
 
 /** Lists the runs that this machine could not execute, with each reason once. */

@@ -8,6 +8,7 @@ import { isSecret } from "../runs/inputs/variables.ts";
 import { type Requirements, Unavailable } from "../runs/requirements.ts";
 import type { Program } from "../runs/starting/program.ts";
 import { isEquivalent } from "../runs/variation.ts";
+import { withRequirements } from "../runs/with-requirements.ts";
 import { artifactName, problem, readPublished, writeInto } from "./published-copy.ts";
 import type { Problem, PublishedCopy } from "./standalone/index.ts";
 
@@ -52,7 +53,7 @@ export async function rerunPublished(
     return [problem("could not check", run.id, sentence)];
   }
   const surroundings = { ...plainSurroundings, materialsFolder: folder };
-  const execution = await requirements.provide(run, (environment) =>
+  const execution = await withRequirements(requirements, run, (environment) =>
     execute(run, program, { ...surroundings, environment }),
   );
   return [...endProblems(run, execution), ...(await resultProblems(place, run, execution))];

@@ -32,6 +32,7 @@ import { writeSandboxes } from "./sandbox-report.ts";
 import { longestFirst } from "./selection.ts";
 import type { Surroundings } from "./starting/launch.ts";
 import { type Programs, type Provided, programsOf } from "./starting/provided.ts";
+import { withRequirements } from "./with-requirements.ts";
 
 export type RerunOptions = {
   readonly provided: Provided;
@@ -272,7 +273,7 @@ export async function rerunOne(
       });
     }
     const executed = (surroundings: Surroundings): Promise<Execution> =>
-      requirements.provide(run, (environment) =>
+      withRequirements(requirements, run, (environment) =>
         execute(run, program, { ...surroundings, environment }),
       );
     const strange = elsewhere ? await executed(strangeSurroundings) : undefined;

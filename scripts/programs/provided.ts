@@ -5,7 +5,7 @@ import { openRequirements } from "../servers/requirements.ts";
 import { bundles, isProgram, programReads } from "./bundle.ts";
 import { placeBundle } from "./kept-bundles.ts";
 
-/** What this repository gives to its runs: its programs, bundled, and servers of PostgreSQL. */
+/** What this repository gives to its runs: its programs, bundled, PostgreSQL and npm packages. */
 export const provided: Provided = {
   async programs(names) {
     const made = [...names].filter(isProgram).map(async (name) => {

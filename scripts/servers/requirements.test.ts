@@ -1,7 +1,10 @@
+import { spawnSync } from "node:child_process";
+import { existsSync, readdirSync } from "node:fs";
 import { connect } from "node:net";
 import path from "node:path";
 import { type Environment, Unavailable, verdictWithout } from "receipts/runs/requirements.ts";
 import { expect, test } from "vitest";
+import project from "../../package.json" with { type: "json" };
 import { openRequirements } from "./requirements.ts";
 
 function answers(host: string): Promise<boolean> {
@@ -35,9 +38,38 @@ test("runs that require postgres have each a server of its own for as long as th
   for (const host of hosts) expect(await answers(host)).toBe(false);
 });
 
+test("postgres-programs puts initdb on PATH and starts no server", async () => {
+  const { provide } = openRequirements();
+  const environment = await provide({ requires: ["postgres-programs"] }, async (given) => given);
+  expect(Object.keys(environment)).toEqual(["PATH"]);
+  expect(readdirSync(environment["PATH"] ?? "")).toContain("initdb");
+});
+
+test("a required npm package loads from a temporary copy that has no unrelated package", async () => {
+  const requires = [`npm:pg@${project.devDependencies.pg}`];
+  const copy = await openRequirements().provide({ requires }, async (env) => {
+    const script = 'typeof require("pg").Pool';
+    const { stdout } = spawnSync(process.execPath, ["-p", script], { cwd: "/", env });
+    expect(`${stdout}`).toBe("function\n");
+    expect(readdirSync(env["NODE_PATH"] ?? "")).not.toContain("zod");
+    return env["NODE_PATH"] ?? "";
+  });
+  expect(existsSync(copy)).toBe(false);
+});
+
+test.for(["npm:pg@1.0.0", "npm:not-installed@1.0.0", "npm:pg", "npm:../solver@0.1.0"])(
+  "a run that requires %s is unavailable",
+  async (name) => {
+    const result = openRequirements().provide({ requires: [name] }, async () => "ran");
+    await expect(result).rejects.toThrow(Unavailable);
+  },
+);
+
 test("where there is no PostgreSQL the run is unavailable, and in a deploy it failed", async () => {
   const { provide } = openRequirements(async () => []);
   await expect(provide({ requires: ["postgres"] }, async () => "ran")).rejects.toThrow(Unavailable);
+  const programs = provide({ requires: ["postgres-programs"] }, async () => "ran");
+  await expect(programs).rejects.toThrow(Unavailable);
   expect(verdictWithout({})).toBe("unavailable");
   expect(verdictWithout({ RECEIPTS_DEPLOY: "0" })).toBe("unavailable");
   expect(verdictWithout({ RECEIPTS_DEPLOY: "1" })).toBe("fail");

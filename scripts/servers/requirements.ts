@@ -1,40 +1,81 @@
+import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from "node:fs";
+import os from "node:os";
+import path from "node:path";
+import { removeAfterUs } from "@receipts/disk/cleanup-on-exit.ts";
+import {
+  npmRequirement,
+  npmRequirements,
+  postgresPrograms,
+  postgresServer,
+} from "@receipts/formats/site/run-requirements.ts";
 import { type Installation, notFoundMessage } from "@receipts/postgres/installations.ts";
 import { type Requirements, Unavailable } from "receipts/runs/requirements.ts";
+import { packageFiles } from "./npm-packages.ts";
 import { type Cluster, installations, makeCluster, startServer } from "./postgres.ts";
 
-/**
- * Opens requirements: servers start from copies of one empty cluster, which is made when asked for. With
- * `fromKept` it is the one that a checkout keeps from run to run.
- */
+type Options = {
+  /** Whether the empty cluster is the one that a checkout keeps from run to run. */
+  readonly fromKept?: boolean;
+  /** The directory that npm packages are copied from. The default is the checkout's `node_modules`. */
+  readonly modules?: string;
+};
+
+/** Opens requirements. Servers start from copies of one empty cluster, which is made when asked for. */
 export function openRequirements(
   find: typeof installations = installations,
-  { fromKept = false }: { readonly fromKept?: boolean } = {},
+  {
+    fromKept = false,
+    modules = path.join(import.meta.dirname, "../../node_modules"),
+  }: Options = {},
 ): Requirements {
-  let made: { readonly installation: Installation; readonly cluster?: Cluster } | undefined;
-  const cluster = async () => {
+  let made: { readonly cluster?: Cluster } | undefined;
+  const preferred = async (): Promise<Installation> => {
     const [installation] = await find();
     if (installation === undefined) throw new Unavailable(notFoundMessage());
-    // Nothing is awaited from here on, so that two runs do not both make one.
-    made ??= fromKept ? { installation } : { installation, cluster: makeCluster(installation) };
-    return made;
+    return installation;
+  };
+  const newServer = (installation: Installation) => {
+    made ??= fromKept ? {} : { cluster: makeCluster(installation) };
+    return startServer(installation, made);
   };
   return {
     async provide({ requires }, work) {
-      const unknown = requires.find((name) => name !== "postgres");
+      const unknown = requires.find((name) => !isProvided(name));
       if (unknown !== undefined) throw new Unavailable(`nothing here provides ${unknown}`);
-      if (requires.length === 0) return work({});
-      const { installation, ...options } = await cluster();
-      const server = await startServer(installation, options);
+      const programs = requires.includes(postgresPrograms) ? await preferred() : undefined;
+      const files = packageFiles(npmRequirements({ requires }), modules);
+      const server = requires.includes(postgresServer)
+        ? await newServer(await preferred())
+        : undefined;
+      let packages: string | undefined;
       try {
+        packages = files.size > 0 ? writeTemporary(files) : undefined;
         return await work({
-          PGHOST: server.folder,
-          PGUSER: "postgres",
-          PGDATABASE: "postgres",
+          ...(server && { PGHOST: server.folder, PGUSER: "postgres", PGDATABASE: "postgres" }),
+          ...(programs && { PATH: path.dirname(programs.initdb) }),
+          ...(packages && { NODE_PATH: packages }),
         });
       } finally {
-        await server.stop();
+        if (packages !== undefined) rmSync(packages, { recursive: true, force: true });
+        await server?.stop();
       }
     },
     close: () => made?.cluster?.remove(),
   };
+}
+
+function isProvided(name: string): boolean {
+  return name === postgresServer || name === postgresPrograms || npmRequirement(name) !== undefined;
+}
+
+/** Writes files into a new temporary directory, and returns it. */
+function writeTemporary(files: ReadonlyMap<string, Buffer>): string {
+  const directory = realpathSync(mkdtempSync(path.join(os.tmpdir(), "receipts-packages-")));
+  removeAfterUs(directory);
+  for (const [name, bytes] of files) {
+    const file = path.join(directory, name);
+    mkdirSync(path.dirname(file), { recursive: true });
+    writeFileSync(file, bytes);
+  }
+  return directory;
 }

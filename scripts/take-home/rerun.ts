@@ -12,8 +12,13 @@ import { tmpdir } from "node:os";
 import path from "node:path";
 import { fileURLToPath } from "node:url";
 import { complain, say } from "@receipts/command-line/terminal.ts";
+import {
+  mayStartProcesses,
+  projectRequirements,
+} from "@receipts/formats/engine/child-processes.ts";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
-import { Unavailable } from "receipts/runs/requirements.ts";
+import { type Environment, Unavailable } from "receipts/runs/requirements.ts";
+import { installations } from "../servers/postgres.ts";
 import { openRequirements } from "../servers/requirements.ts";
 import { digestOfFiles, type ProgramBuild } from "./program-build.ts";
 
@@ -37,20 +42,29 @@ async function rerun(): Promise<number> {
     complain(`${name} is not installed. See README.md in this archive for the install command.`);
     return 2;
   }
+  if (mayStartProcesses(run)) checkBubblewrap();
   say(`${run.id}: ${run.command.join(" ")}`);
   reportOtherBuild(program);
   const scratch = realpathSync(mkdtempSync(path.join(tmpdir(), "rerun-")));
   const directory = path.join(scratch, run.directory);
   cpSync(path.join(home, "inputs"), scratch, { recursive: true });
   mkdirSync(directory, { recursive: true });
-  const requirements = openRequirements();
+  const requirements = openRequirements(installations, { modules: path.join(home, "packages") });
   try {
-    const { status, stdout, stderr } = await requirements.provide(run, async (environment) =>
-      spawnSync(process.execPath, [program, ...args], {
-        cwd: directory,
-        env: { ...environment, ...system(), TZ: "UTC", LANG: "C.UTF-8", LC_ALL: "C.UTF-8" },
-        maxBuffer: 2 ** 30,
-      }),
+    const { status, stdout, stderr } = await requirements.provide(
+      projectRequirements(run),
+      async (environment) =>
+        spawnSync(process.execPath, [program, ...args], {
+          cwd: directory,
+          env: {
+            ...environment,
+            ...system(environment),
+            TZ: "UTC",
+            LANG: "C.UTF-8",
+            LC_ALL: "C.UTF-8",
+          },
+          maxBuffer: 2 ** 30,
+        }),
     );
     const made = new Map([
       ...run.products.map((each) => [each.name, bytesAt(path.join(directory, each.name))] as const),
@@ -71,6 +85,16 @@ async function rerun(): Promise<number> {
   } finally {
     requirements.close();
   }
+}
+
+/** Throws `Unavailable` unless the program can start the sandbox for its processes. */
+function checkBubblewrap(): void {
+  const args = ["--dev-bind", "/", "/", "--unshare-net", process.execPath, "--version"];
+  const { status, stderr, error } = spawnSync("bwrap", args, { encoding: "utf8" });
+  if (status === 0) return;
+  throw new Unavailable(
+    `This run needs a working bubblewrap (${error?.message ?? stderr.trim()}). On Linux, install it and allow unprivileged user namespaces.`,
+  );
 }
 
 /** Prints a notice if the installed program is not the build that produced the published outputs. */
@@ -109,9 +133,10 @@ function bytesAt(file: string): Buffer | undefined {
 }
 
 /** Returns the environment that a program needs to start another, such as a server. */
-function system(): Readonly<Record<string, string>> {
-  const { PATH = "", SystemRoot = "" } = process.env;
-  return { PATH, SystemRoot };
+function system(provided: Environment): Environment {
+  const { PATH, SystemRoot = "" } = process.env;
+  const directories = [provided["PATH"], PATH, path.dirname(process.execPath)];
+  return { PATH: directories.filter(Boolean).join(path.delimiter), SystemRoot };
 }
 
 /** Finds a program beside this package, where npx puts it, or on the search path. */

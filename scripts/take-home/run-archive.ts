@@ -1,15 +1,18 @@
+import { mayStartProcesses } from "@receipts/formats/engine/child-processes.ts";
 import { type Run, titleOf } from "@receipts/formats/engine/manifest.ts";
+import { needsPostgres, npmRequirements } from "@receipts/formats/site/run-requirements.ts";
 import { archiveFile, programFile } from "@receipts/formats/site/take-home.ts";
 import { build } from "esbuild";
 import { bytesOfContent, type Content, filesOf, type Outputs } from "receipts/runs/index.ts";
 import { archiveOf } from "../pack/archive.ts";
 import { inRoot, root } from "../paths.ts";
+import { packageFiles } from "../servers/npm-packages.ts";
 import type { ProgramBuild } from "./program-build.ts";
 
 /** A run that is published: what it was given and what it gave. */
 type Shown = Outputs & { readonly materials: ReadonlyMap<string, Content> };
 
-/** Packs a run for npm: inputs, results, its manifest entry, its program's digest and `rerun` from `rerunProgram()`. */
+/** Packs a run for npm: inputs, results, the packages that it requires, its manifest entry, its program's digest and `rerun` from `rerunProgram()`. */
 export function runArchive(
   run: Run,
   { materials, ...outputs }: Shown,
@@ -34,6 +37,9 @@ export function runArchive(
       ["README.md", Buffer.from(readme(run, version))],
       ...[...materials].map(
         ([name, content]) => [`inputs/${name}`, bytesOfContent(content)] as const,
+      ),
+      ...[...packageFiles(npmRequirements(run), inRoot("node_modules"))].map(
+        ([name, bytes]) => [`packages/${name}`, bytes] as const,
       ),
       ...[...filesOf(outputs)].map(([name, bytes]) => [`expected/${name}`, bytes] as const),
     ]),
@@ -63,7 +69,14 @@ function readme(run: Run, version: string): string {
   const [runFile, packageFile] = [archiveFile(run), programFile(program, version)].map(
     (file) => file.split("/").at(-1) ?? file,
   );
-  const server = run.requires.includes("postgres") ? "It also needs PostgreSQL 15 or newer.\n" : "";
+  const needs = [
+    ...(needsPostgres(run) ? ["It also needs PostgreSQL 15 or newer.\n"] : []),
+    ...(mayStartProcesses(run) ? ["It starts processes, and needs Linux with bubblewrap.\n"] : []),
+    ...npmRequirements(run).map(
+      (each) =>
+        `\`packages/\` has ${each.name} ${each.version} and its dependencies, under their own licenses.\n`,
+    ),
+  ].join("");
   return `# ${titleOf(run)}
 
 This archive contains the run \`${run.id}\` of a published site. \`inputs/\` has its inputs and \`expected/\` its
@@ -76,7 +89,7 @@ the same site into the directory that has this archive, and run:
 
     npx --yes --package=./${packageFile} --package=./${runFile} rerun
 
-${server}The rerun compares each output with the published one, and prints "same bytes" last if all match. If
+${needs}The rerun compares each output with the published one, and prints "same bytes" last if all match. If
 \`${program}\` is already installed, \`node rerun.mjs\` in this directory does the same.
 
 \`program.json\` has the digest of the \`${program}\` build that produced \`expected/\`. With any other build, the

@@ -27,6 +27,8 @@ const en = {
     node: "Node’s permission model only. It limits file access through node:fs, but not through node:sqlite.",
     none: "None. The command could read any file by its absolute path, and use the network.",
   } satisfies Record<Sandbox, string>,
+  permission: "Permission",
+  childProcesses: "The run may start processes, so Node’s permission model does not apply to it.",
   receipt: "Receipt",
   run: "Run",
   command: "Command",
@@ -55,6 +57,9 @@ const en = {
   rerunAnywhere:
     "This command repeats the run and compares its output with the published result. It needs Node and npm.",
   rerunNeedsServer: "This run also needs PostgreSQL 15 or newer.",
+  rerunNeedsBubblewrap: "It starts processes, and needs Linux with bubblewrap.",
+  installPackages:
+    "The inputs use npm packages, which the rerun includes. To install them beside your own copy of the inputs:",
   installProgram: (program: string) => `To install ${program}:`,
   getPrograms:
     "You need Git, Node and npm. Run these commands in a clone of the repository to put its programs on your PATH:",
@@ -111,6 +116,9 @@ const ja: typeof en = {
     node: "Nodeのパーミッションモデルのみ。node:fsによるファイルアクセスは制限されますが、node:sqliteは制限されません。",
     none: "なし。コマンドは絶対パスで任意のファイルを読み取れ、ネットワークも使える状態でした。",
   },
+  permission: "権限",
+  childProcesses:
+    "この実行はプロセスを起動できます。そのため、Nodeのパーミッションモデルは適用されません。",
   receipt: "実行記録",
   run: "実行",
   command: "コマンド",
@@ -140,6 +148,9 @@ const ja: typeof en = {
   rerunAnywhere:
     "Nodeとnpmがあれば、次の1行で再実行し、結果がバイト単位で一致するかどうかを確かめられます。",
   rerunNeedsServer: "PostgreSQL 15以降も必要です。",
+  rerunNeedsBubblewrap: "プロセスを起動するため、Linuxとbubblewrapも必要です。",
+  installPackages:
+    "入力が使うnpmパッケージは、再実行用のアーカイブに含まれています。ダウンロードした入力を使う場合は、同じディレクトリにインストールしてください。",
   installProgram: (program) => `次の1行で${program}をインストールします。`,
   getPrograms:
     "Git、Node、npmが必要です。リポジトリをクローンし、次の行を実行すると、プログラムを使えるようになります。",

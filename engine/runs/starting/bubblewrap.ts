@@ -8,23 +8,29 @@ import { mountArguments, realPath } from "./mounts.ts";
 import { programNamed } from "./program.ts";
 
 /** The kinds of run that need different arguments. */
-type Profile = "executable" | "node" | "node with a server";
+type Profile = "executable" | "node" | "node with a server" | "child processes";
 
 /** The parts of the machine that one command gets, apart from its own installation and the system. */
 type Access = {
   readonly readable: readonly string[];
   readonly writable: readonly string[];
+  /** Directories of programs, which are visible with their installations. */
+  readonly tools?: readonly string[];
   readonly directory: string;
 };
 
 /**
  * A Node run that requires a server stays in the server's network, PID and user namespaces: it may connect to a TCP
  * port, and `yichus race` pauses the server's processes with signals.
+ *
+ * A run that may start processes gets no user namespace under root. It would contain only root, and PostgreSQL
+ * needs another user. For every other user, bubblewrap creates one anyway.
  */
 const namespaces: Readonly<Record<Profile, readonly string[]>> = {
   executable: ["--unshare-all"],
   node: ["--unshare-all"],
   "node with a server": ["--unshare-ipc", "--unshare-uts"],
+  "child processes": ["--unshare-ipc", "--unshare-uts", "--unshare-net", "--unshare-pid"],
 };
 
 const probeSecondsMax = 20;
@@ -35,9 +41,14 @@ const problems = new Map<string, string | undefined>();
  * may allow namespaces but forbid mounting `/proc`.
  */
 export function hasBubblewrap(profile: Profile = "executable"): boolean {
+  return bubblewrapProblem(profile) === undefined;
+}
+
+/** Returns why bubblewrap cannot start this kind of run here; undefined if it can. */
+export function bubblewrapProblem(profile: Profile): string | undefined {
   const key = JSON.stringify([profile, root, process.env["PATH"]]);
   if (!problems.has(key)) problems.set(key, probe(profile));
-  return problems.get(key) === undefined;
+  return problems.get(key);
 }
 
 /** Returns the error of the latest probe that failed. */
@@ -61,8 +72,7 @@ export function bubblewrapFile(): string {
 
 function probe(profile: Profile): string | undefined {
   if (programNamed("bwrap") === undefined) return "bwrap is not installed";
-  const command =
-    profile === "executable" ? ["/bin/sh", "-c", ":"] : [process.execPath, "--version"];
+  const command = probeCommand(profile);
   const access = { readable: [], writable: [], directory: "/" };
   const { file, args } = inBubblewrap(profile, command, access);
   const { status, stderr, error } = spawnSync(file, args, {
@@ -75,21 +85,41 @@ function probe(profile: Profile): string | undefined {
   return error?.message ?? (stderr.trim().split("\n")[0] || `bwrap exited with code ${status}`);
 }
 
+/** A run that may start processes may start a sandbox of its own, which some security policies deny. */
+function probeCommand(profile: Profile): readonly string[] {
+  if (profile === "executable") return ["/bin/sh", "-c", ":"];
+  const node = [process.execPath, "--version"];
+  if (profile !== "child processes") return node;
+  return [
+    bubblewrapFile(),
+    "--dev-bind",
+    "/",
+    "/",
+    "--dev",
+    "/dev",
+    "--unshare-net",
+    "--",
+    ...node,
+  ];
+}
+
 /**
  * Wraps a command in `bwrap`. The system is read-only, and the project, the home directory and `/tmp` are empty,
- * except for `access` and the installations of tools: those on `PATH`, or only Node's own for a Node run.
+ * except for `access` and the installations of tools: those on `PATH`, or only Node's own for a Node run
+ * and a run that may start processes.
  */
 export function inBubblewrap(
   profile: Profile,
   command: readonly string[],
-  { readable, writable, directory }: Access,
+  { readable, writable, tools: provided = [], directory }: Access,
 ): { readonly file: string; readonly args: readonly string[] } {
   const hidden = hiddenDirectories();
   const isNode = profile !== "executable";
   const toolDirectories = isNode
     ? [path.dirname(process.execPath)]
     : (process.env["PATH"] ?? "").split(path.delimiter).filter(path.isAbsolute);
-  const tools = installationsOf(toolDirectories, hidden);
+  const nested = profile === "child processes" ? [path.dirname(bubblewrapFile())] : [];
+  const tools = installationsOf([...toolDirectories, ...nested, ...provided], hidden);
   const itself = isNode ? [process.execPath] : [];
   return {
     file: bubblewrapFile(),

@@ -1,12 +1,14 @@
 import path from "node:path";
+import { mayStartProcesses } from "@receipts/formats/engine/child-processes.ts";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import type { Sandbox } from "@receipts/formats/engine/sandboxes.ts";
 import type { OutputReader } from "../inputs/read-inputs.ts";
 import type { Environment } from "../requirements.ts";
 import { hasBubblewrap, inBubblewrap } from "./bubblewrap.ts";
-import { systemLocale } from "./locales.ts";
+import { launchWithChildren } from "./launch-with-children.ts";
 import { readsOf, underPermissions } from "./node.ts";
-import type { Executable, Program } from "./program.ts";
+import type { Program } from "./program.ts";
+import { underSystem } from "./system.ts";
 
 /** Everything about the machine that a result must not depend on. */
 export type Surroundings = {
@@ -47,6 +49,9 @@ export function launchOf(
   program: Program,
   place: RunDirectories,
 ): Command & { readonly sandbox: Sandbox } {
+  if (mayStartProcesses(run)) {
+    return { ...launchWithChildren(run, program, place), sandbox: "bubblewrap" };
+  }
   const { scratch, directory, surroundings } = place;
   const isNode = program.kind === "node";
   const command = isNode ? underPermissions(run, program, place) : underSystem(run, program, place);
@@ -69,20 +74,4 @@ export function launchOf(
     directory,
   });
   return { ...wrapped, environment, sandbox: isNode ? "bubblewrap+node" : "bubblewrap" };
-}
-
-function underSystem(run: Run, { file }: Executable, place: RunDirectories): Command {
-  const { scratch, directory, surroundings } = place;
-  const own = file.includes("/") && !path.isAbsolute(file) ? path.join(directory, file) : file;
-  const args = run.command.slice(1);
-  const locale = systemLocale(surroundings.isStrange);
-  const environment = {
-    PATH: process.env["PATH"] ?? "/usr/bin:/bin",
-    HOME: path.join(scratch, "home"),
-    LANG: locale,
-    LC_ALL: locale,
-    // Python leaves compiled copies of modules beside them, which nobody declares.
-    PYTHONDONTWRITEBYTECODE: "1",
-  };
-  return { file: own, args, environment };
 }

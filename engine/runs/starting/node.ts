@@ -1,4 +1,5 @@
 import { fileURLToPath, pathToFileURL } from "node:url";
+import { childProcesses } from "@receipts/formats/engine/child-processes.ts";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import type { Command, RunDirectories } from "./launch.ts";
 import type { NodeProgram } from "./program.ts";
@@ -49,7 +50,7 @@ export function deniedFeature(stderr: string): string | undefined {
   if (!stderr.includes("ERR_ACCESS_DENIED")) return undefined;
   const feature = deniedFeatures.find(([pattern]) => pattern.test(stderr))?.[1];
   if (feature === undefined) return undefined;
-  return `${feature}, which Node's permission model denies. Start it as \`env node …\` to run it without the permission model.`;
+  return `${feature}, which Node's permission model denies. Start it as \`env node …\` to run it without the permission model, or add "${childProcesses}" to its "requires".`;
 }
 
 const deniedFeatures = [
@@ -58,9 +59,17 @@ const deniedFeatures = [
   [/API is disabled when Permission Model is enabled/, "called a function such as fsync"],
 ] as const;
 
+/** Returns the arguments with which Node loads a program, before the run's own. */
+export function programArguments(program: NodeProgram, place: RunDirectories): readonly string[] {
+  return [
+    ...(place.surroundings.isStrange ? [`--import=${pathToFileURL(shuffledListings)}`] : []),
+    ...(program.module === undefined ? [] : [program.module]),
+  ];
+}
+
 /** Returns the command that starts Node with `node:fs` limited to the run's files. */
 export function underPermissions(run: Run, program: NodeProgram, place: RunDirectories): Command {
-  const { folder, surroundings } = place;
+  const { folder } = place;
   return {
     file: process.execPath,
     args: [
@@ -70,8 +79,7 @@ export function underPermissions(run: Run, program: NodeProgram, place: RunDirec
       `--allow-fs-write=${folder}`,
       ...networkOptions(run),
       `--require=${peakMemoryModule}`,
-      ...(surroundings.isStrange ? [`--import=${pathToFileURL(shuffledListings)}`] : []),
-      ...(program.module === undefined ? [] : [program.module]),
+      ...programArguments(program, place),
       ...run.command.slice(1),
     ],
     environment: {},

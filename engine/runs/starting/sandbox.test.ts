@@ -7,7 +7,9 @@ import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { afterAll, afterEach, describe, expect, test, vi } from "vitest";
 import { judge } from "../compare.ts";
 import { execute, plainSurroundings, strangeSurroundings } from "../execute.ts";
+import { noRequirements, Unavailable } from "../requirements.ts";
 import { sandboxLines } from "../sandbox-report.ts";
+import { withRequirements } from "../with-requirements.ts";
 import { hasBubblewrap } from "./bubblewrap.ts";
 import { installationsOf } from "./installations.ts";
 import { underPermissions } from "./node.ts";
@@ -117,6 +119,45 @@ describe.skipIf(!hasBubblewrap())("where the system has bubblewrap", () => {
   });
 });
 
+describe.skipIf(!hasBubblewrap("child processes"))("where the system has bubblewrap", () => {
+  /** Runs a shell script as the child of a Node run that has the permission. */
+  async function asChild(script: string, environment = {}) {
+    const start = 'require("node:child_process").execSync(process.argv[1], { stdio: "inherit" })';
+    const run = runOf(["node", "-e", start, script], ["child-processes"]);
+    const { stdout, stderr, sandbox } = await withRequirements(noRequirements(), run, () =>
+      execute(run, node, { ...plainSurroundings, environment }),
+    );
+    expect([`${stderr}`, sandbox]).toEqual(["", "bubblewrap"]);
+    return `${stdout}`.trim();
+  }
+
+  test("a run with child-processes finds the engine's Node on PATH", async () => {
+    expect(await asChild("node -p process.execPath")).toBe(process.execPath);
+  });
+
+  test("a child process sees no undeclared file, and no network device but loopback", async () => {
+    const secret = path.join(tree({ secret: "" }), "secret");
+    const files = `for file in ${secret} ${import.meta.filename}; do test -e $file && echo $file; done`;
+    expect(await asChild(`${files}; grep -o '[a-z0-9]*:' /proc/net/dev`)).toBe("lo:");
+  });
+
+  test("a child process can start a sandbox of its own, which keeps root's other users", async () => {
+    const inner = "bwrap --dev-bind / / --dev /dev --unshare-net --unshare-pid --proc /proc";
+    const user = process.getuid?.() === 0 ? 65534 : process.getuid?.();
+    const script = `process.setuid(${user}), process.getuid()`;
+    expect(await asChild(`${inner} node -p '${script}'`)).toBe(String(user));
+  });
+
+  test("a provided PATH entry is visible with its installation, read-only", async () => {
+    const top = tree({
+      "bin/tool": '#!/bin/sh\ncat "$(dirname "$0")/../lib/text"',
+      "lib/text": "found",
+    });
+    const script = `tool; touch ${top}/bin/new 2>/dev/null || echo , read-only`;
+    expect(await asChild(script, { PATH: `${top}/bin` })).toBe("found, read-only");
+  });
+});
+
 test.for([
   ["a shared prefix", ".local/bin", [".local/lib/a", ".local/share/a"], [".local/lib"]],
   ["programs beside credentials", ".cargo/bin", [".cargo/credentials.toml"], []],
@@ -155,6 +196,23 @@ test.for([
       "Sandbox: Node's permission model only (1 run), none (1 run).",
       `Without bubblewrap (${why}), a run can read undeclared files unnoticed.`,
     ]);
+  },
+);
+
+const cannotNest = `#!/bin/sh
+case " $* " in *" --dev-bind "*) echo "bwrap: No permissions" >&2; exit 1 ;; esac`;
+
+test.for([
+  ["is not installed", {}, "bwrap is not installed"],
+  ["cannot start inside itself", { bwrap: cannotNest }, "bwrap: No permissions"],
+] as const)(
+  "if bubblewrap %s, a run with child-processes is unavailable",
+  async ([, files, why]) => {
+    vi.stubEnv("PATH", tree(files));
+    const run = runOf(["node", "-p", "1"], ["child-processes"]);
+    const result = withRequirements(noRequirements(), run, async () => "ran");
+    await expect(result).rejects.toThrow(Unavailable);
+    await expect(result).rejects.toThrow(why);
   },
 );
 

@@ -1,0 +1,28 @@
+import type { Run } from "../engine/manifest.ts";
+
+// The entries of `requires` that this site provides.
+
+/** A running server, which `PGHOST` names. */
+export const postgresServer = "postgres";
+
+/** PostgreSQL's programs on `PATH`, for a run that starts its own server. */
+export const postgresPrograms = "postgres-programs";
+
+/** A package on `NODE_PATH`, written `npm:NAME@VERSION`. */
+export type NpmRequirement = { readonly name: string; readonly version: string };
+
+/** Returns whether a run needs PostgreSQL to be installed. */
+export function needsPostgres({ requires }: Pick<Run, "requires">): boolean {
+  return requires.includes(postgresServer) || requires.includes(postgresPrograms);
+}
+
+/** Returns the package that an entry of `requires` names, if it names one. */
+export function npmRequirement(entry: string): NpmRequirement | undefined {
+  const [, name, version] = /^npm:((?:@\w[\w.-]*\/)?\w[\w.-]*)@(\d[\w.-]*)$/.exec(entry) ?? [];
+  return name === undefined || version === undefined ? undefined : { name, version };
+}
+
+/** Returns the packages that a run requires. */
+export function npmRequirements({ requires }: Pick<Run, "requires">): readonly NpmRequirement[] {
+  return requires.flatMap((entry) => npmRequirement(entry) ?? []);
+}
