@@ -37,6 +37,7 @@ const contents = {
       "docs/race/expect-no-race.md",
       "docs/race/sql-files.md",
       "docs/race/verdicts.md",
+      "docs/race/report.md",
       "docs/race/search.md",
       "docs/race/limitations.md",
       "docs/bosatsu/README.md",

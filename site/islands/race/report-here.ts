@@ -2,8 +2,8 @@
 import type { RaceReport } from "@receipts/formats/solver/race-report.ts";
 import type { Choices } from "../../views/race/orders.ts";
 import { reportFrame, reportParts } from "../../views/race/report/report-parts.ts";
-import { reportedRace, uncounted } from "../../views/race/report/reported-race.ts";
-import { clearestOrder, leftAt, levelAt, type Moment } from "../../views/race/shown-race.ts";
+import { reportedRace } from "../../views/race/report/reported-race.ts";
+import { clearestOrder, leftAt, type Moment } from "../../views/race/shown-race.ts";
 import { partOf } from "../widget/define.ts";
 import { fill } from "../widget/elements.ts";
 import { onControl } from "./on-control.ts";
@@ -18,6 +18,7 @@ function playReport(host: HTMLElement, report: RaceReport): void {
   host.hidden = false;
   host.classList.toggle("unwatched", shown.watched.length === 0);
   const board = partOf(host, ".board");
+  board.classList.toggle("crowded", race.transactions.length > 2);
   board.style.setProperty("--lanes", String(race.transactions.length));
 
   const player = playerIn(host, { shown, level: opening }, (moment) => {
@@ -32,7 +33,7 @@ function playReport(host: HTMLElement, report: RaceReport): void {
     level: (at) => {
       const level = Number(at);
       route = exampleAt(level);
-      player.open(levelAt(race, level).orders === null ? uncounted(shown) : shown, level, route);
+      player.open(shown, level, route);
     },
     clearest: () => player.show({ choices: exampleAt(player.now().state.level) }),
     next: () => {

@@ -116,6 +116,13 @@ describe("the last ticket", () => {
   });
 });
 
+test("a box shows a value that looks like a replacement pattern as it is", () => {
+  const race = decodeRace(JSON.stringify(raceOf("last-ticket")).replaceAll('[["1"]]', '[["$$&"]]'));
+  const shown = shownRace(race, { language: "en", run: "race/last-ticket", document: "#" });
+  const moment = momentOf(shown, { level: 0, choices: [0], tried: new Set(), isRevealed: false });
+  expect(courseOf(moment)[0]?.boxes[0]?.says).toBe("sees $&");
+});
+
 test("where a lock mends the race, the order to see is one in which somebody waits for it", () => {
   const { shown } = momentIn("last-ticket-for-update", []);
   const waiting = courseOf(momentIn("last-ticket-for-update", clearestOrder(shown, 0)));

@@ -54,20 +54,29 @@ export function reportParts(
     control("next", "Next step", next.length === 0),
     control(
       "clearest",
-      failure ? "Show the failure" : shown.words.example,
+      failure ? shown.words.clearest : shown.words.example,
       isStart && next.length === 0,
     ),
   ];
   return [
     ["fact", mark(kind, verdict)],
     ["controls", controls],
-    ["board", boardOf(moment, "played")],
+    ["board", boardOf(isCounted ? moment : uncounted(moment), "played")],
     ["says", statusOf(moment, isCounted)],
     ["step", stepOf(moment)],
     ["tables", tablesOf(moment)],
     ["ways", isCounted ? waysOf(moment, "played") : undefined],
     ["log", logOf(moment, varies)],
   ];
+}
+
+/** Adapts the words to a level without counts, where a call that has no next turn may not be done. */
+function uncounted(moment: Moment): Moment {
+  const { shown, node } = moment;
+  if (!Array.isArray(shown.race.nodes[node])) return moment;
+  const unknown = "has no recorded next step";
+  const words = { ...shown.words, isDone: unknown, wasRefused: unknown };
+  return { ...moment, shown: { ...shown, words } };
 }
 
 function statusOf(moment: Moment, isCounted: boolean): Markup {

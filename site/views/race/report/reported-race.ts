@@ -8,15 +8,17 @@ import { changing, type ShownRace } from "../shown-race.ts";
 /** The board has room for this many committed columns, each with this many characters. */
 const watchedMax = 3;
 const watchedCharactersMax = 16;
+const boxValuesMax = 5;
 
 /** Prepares a user's race for the player. It has no story, so the words come from its statements. */
 export function reportedRace(race: Race): ShownRace {
+  const wide = wideStatements(race);
   return {
     race,
     words: { ...raceWords.en, isRefused: "fails", wasRefused: "is done, after an error" },
     story: {
       deeds: race.statements
-        .map((statement) => deedOf(race, statement))
+        .map((statement, at) => deedOf(race, statement, wide.has(at)))
         // One statement may be a prefix of another.
         .sort((one, other) => other.starts.length - one.starts.length),
       failing: { one: "fails", many: "fail" },
@@ -30,14 +32,17 @@ export function reportedRace(race: Race): ShownRace {
   };
 }
 
-/** Adapts the words to a level without counts, where a call that has no next turn may not be done. */
-export function uncounted(shown: ShownRace): ShownRace {
-  const unknown = "has no recorded next step";
-  return { ...shown, words: { ...shown.words, isDone: unknown, wasRefused: unknown } };
+/** Returns the indexes of the statements whose answers have too many values for a box. */
+function wideStatements({ nodes, answers }: Race): ReadonlySet<number> {
+  const isWide = answers.map((all) =>
+    all.some(([, answer]) => "done" in answer && (answer.rows?.flat().length ?? 0) > boxValuesMax),
+  );
+  const turns = nodes.flatMap((node) => (Array.isArray(node) ? node : []));
+  return new Set(turns.filter(([, , answer]) => isWide[answer]).map(([, statement]) => statement));
 }
 
 /** Describes a statement by its verb and the first table that it names. */
-function deedOf({ tables }: Race, { text }: RaceStatement): StatementWords {
+function deedOf({ tables }: Race, { text }: RaceStatement, isWide: boolean): StatementWords {
   const starts = text.trimStart().toLowerCase();
   const sql = starts.replace(/^(?:\s|\/\*.*?\*\/|--[^\n]*\n)+/s, "");
   const deed = raceWords.en.deeds.find((it) => it.starts !== "" && sql.startsWith(it.starts));
@@ -49,9 +54,9 @@ function deedOf({ tables }: Race, { text }: RaceStatement): StatementWords {
   const table = [...sql.matchAll(/\b(?:from|into|update)\s+(?:"?\w+"?\.)?"?(\w+)/g)]
     .map(([, name]) => name)
     .find((name) => tables.some((it) => it.name.toLowerCase().split(".").at(-1) === name));
-  if (table === undefined) return { ...deed, starts };
+  if (table === undefined) return { ...deed, starts, did: isWide ? deed.next : deed.did };
   const next = `${deed.next} ${table}`;
-  const did = deed.did.includes("#") ? `${next}: #` : next;
+  const did = deed.did.includes("#") && !isWide ? `${next}: #` : next;
   return { starts, next, did, nothing: `${next}: no rows` };
 }
 

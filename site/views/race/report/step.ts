@@ -10,6 +10,8 @@ export const varies = "(varies)";
 
 /** Further rows of an answer or a table are only counted. */
 const rowsMax = 12;
+/** A statement with more characters is wrapped inside words, to keep its answer in sight. */
+const longStatement = 500;
 
 /** Renders the last turn in full: its statement, parameters and answers. */
 export function stepOf({ shown: { names, words }, turns }: Moment): Markup {
@@ -20,7 +22,11 @@ export function stepOf({ shown: { names, words }, turns }: Moment): Markup {
   const numbers = parameters.map((_, at) => `$${at + 1}`);
   return [
     element("h3", {}, `Step ${turns.length}: ${names[who]}`),
-    element("pre", {}, begin === undefined ? text : `${begin};\n${text}`),
+    element(
+      "pre",
+      { class: text.length > longStatement && "long" },
+      begin === undefined ? text : `${begin};\n${text}`,
+    ),
     rowsOf(numbers, parameters.length === 0 ? [] : [parameters]),
     waits ? element("p", {}, words.waitsFor(names[who] ?? "")) : undefined,
     answers.map((it) =>

@@ -1,0 +1,37 @@
+import { expect, test } from "vitest";
+import { raceText } from "../report/text.ts";
+import { passes } from "../result/errors.ts";
+import { racePage } from "./race-page.ts";
+import { reportOf } from "./report-data.ts";
+import { results } from "./results.testing.ts";
+
+test.for([
+  ["passing", false, "Passed"],
+  ["broken", false, "Failed"],
+  ["overlap", false, "Failed"],
+  ["later", false, "Failed"],
+  ["blocked", false, "Failed"],
+  ["deadlock", false, "Passed"],
+  ["deadlock", true, "Failed"],
+  ["first", false, "Failed"],
+  ["undecided", false, "Not decided"],
+  ["unsteady", false, "Not decided"],
+  ["empty", false, "Not decided"],
+  ["overlapUndecided", false, "Not decided"],
+] as const)("the page of the %s result (strict: %s) is titled %s", ([name, isStrict, headline]) => {
+  const race = results[name];
+  const page = racePage(race, isStrict);
+  expect(page).toContain(`<title>${headline}: selling the last ticket</title>`);
+  expect(headline === "Passed").toBe(passes(race, isStrict));
+  const verdicts = reportOf(race, isStrict).passes.map(({ verdict }) => verdict);
+  expect(verdicts).not.toEqual([]);
+  for (const verdict of verdicts) {
+    expect(raceText(race, 100, isStrict)).toContain(` ${verdict}\n`);
+    expect(page).toContain(`>${verdict}</span></dd>`);
+  }
+});
+
+test("the bytes of a page do not depend on the order of a result's keys", () => {
+  const { schema, ...rest } = results.broken;
+  expect(racePage({ ...rest, schema })).toBe(racePage(results.broken));
+});
