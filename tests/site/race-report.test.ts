@@ -82,6 +82,8 @@ test("the reader steps through the failure, leaves it, and switches the level", 
     expect(await order()).toBe(failure.slice(0, 4 * step));
   }
   expect(await page.locator("[data-part=tables] mark").allTextContents()).toEqual(["2"]);
+  await page.locator(".box").nth(1).click();
+  expect(await order()).toBe("ana ben ");
   for (const does of ["again", "go 1", "go 1", "next", "next"]) await press(does);
   expect(await order()).toBe("ben ben ana ana ");
   await press("clearest");

@@ -36,6 +36,7 @@ function playReport(host: HTMLElement, report: RaceReport): void {
       player.open(shown, level, route);
     },
     clearest: () => player.show({ choices: exampleAt(player.now().state.level) }),
+    step: (count) => player.show({ choices: route.slice(0, Number(count)) }),
     next: () => {
       const moment = player.now();
       const who = route[moment.turns.length] ?? towardFailure(moment);
@@ -46,6 +47,9 @@ function playReport(host: HTMLElement, report: RaceReport): void {
     perform(acts, what);
     const { choices } = player.now().state;
     if (choices.some((who, turn) => route[turn] !== who)) route = choices;
+    for (const [at, turn] of board.querySelectorAll(".turn:not(.ahead)").entries()) {
+      turn.setAttribute("data-does", `step ${at + 1}`);
+    }
     scrollToLastTurn(partOf(board, ".turns"));
   };
   onControl(host, act);
