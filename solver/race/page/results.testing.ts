@@ -110,7 +110,7 @@ export const results = {
   ]),
   blocked: decided({ ...safe, overlapped: { broken: [], ends: ["ok", "waits"] } }),
   deadlock: decided({ ...safe, overlapped: { broken: [], ends: ["ok", "40P01"] } }),
-  first: partial(racy, "stopped at the first violation", ordersOf(racy, [0, 1, 1, 0])),
+  first: partial(racy, "stopped at the first violation", ordersOf(racy, [0])),
   undecided: partial(safe, "more than 1 run", ordersOf(safe, [0, 0, 1, 1])),
   unsteady: partial(racy, "ana is not deterministic: its SQL differs", ordersOf(racy, [0, 1])),
   empty: partial(safe, "the application polls", { turns: [], end: undefined }),
