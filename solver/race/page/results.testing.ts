@@ -22,7 +22,7 @@ const columns = [
 ];
 
 /** Returns a result with these levels. Only the trees are made up: the solver counts them. */
-export function resultOf({ names, text }: Shape, levels: readonly LevelFound[]): Race {
+function resultOf({ names, text }: Shape, levels: readonly LevelFound[]): Race {
   const head = {
     source: { path: text ?? "shop.json", sha256: "0".repeat(64) },
     title: text ?? "selling the last ticket",
@@ -34,7 +34,7 @@ export function resultOf({ names, text }: Shape, levels: readonly LevelFound[]):
 }
 
 /** Returns the graph of all orders. With `only`, it has just the orders that begin with these calls. */
-export function ordersOf(shape: Shape, only: readonly number[] = []): RaceNode {
+function ordersOf(shape: Shape, only: readonly number[] = []): RaceNode {
   const { names, steps, overlapped, text } = shape;
   const kept: RaceEnd = { broken: [], ends: names.map(() => "ok") };
   const known = new Map<string, RaceNode>();
