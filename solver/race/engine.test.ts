@@ -279,3 +279,22 @@ test.for([
   const schema = "create table keys (key text primary key)";
   await expect(race({ schema, calls, logs: [name] })).rejects.toThrow(message);
 });
+
+test("an autocommit write that is followed at once by BEGIN still conflicts with other readers", async () => {
+  const parsed = parseRaceFile(`-- setup
+${counter} create table other (n int); create table seen (n int);
+-- transaction ana
+update c set n = 1;
+begin; select from other; commit;
+-- transaction ben
+insert into seen select n from c;
+-- rule: ben misses the update
+select n = 0 from seen;`);
+  if (!parsed.ok) throw new Error("the race file is invalid");
+  const source = { path: "begin", sha256: "0".repeat(64) };
+  const options = { source, levels: ["read committed"], runsMax: 2000 } as const;
+  const found = await raceFile(server.folder, parsed.file, options);
+  expect(counts(found)).toEqual(["3 of 4"]);
+  expect(found.levels[0]?.notes).toBeUndefined();
+  expect(found.contents).toContainEqual([["1"]]);
+});

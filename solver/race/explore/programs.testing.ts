@@ -91,6 +91,8 @@ export const features: Readonly<Record<string, readonly (readonly string[])[]>> 
     ["lock table a in share mode"],
     ["update b set n = 9; commit; begin"],
     ["commit and chain"],
+    ["commit", "begin"],
+    ["commit", "update b set n = n + 2", "begin"],
   ],
   clocks: [
     ["insert into early default values"],

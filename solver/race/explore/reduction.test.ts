@@ -48,6 +48,13 @@ test("a table that is committed to and then locked against readers has the same 
     ],
   }));
 
+test.for([
+  ["an autocommit write", ["update b set n = 9", "begin", "select n from a", "commit"]],
+  ["COMMIT", ["begin", "update b set n = 9", "commit", "begin", "select n from a", "commit"]],
+] as const)("%s that is followed at once by BEGIN gives the same rows in both trees", ([, first]) =>
+  expectSameTree({ level: "read committed", sides: [first, ["select n from b"]] }),
+);
+
 async function expectSameTree(program: Program): Promise<void> {
   const [reduced, each] = await raceBothWays(program);
   // This note would mean that the reduction noticed its own mistake, and was dropped.

@@ -32,7 +32,7 @@ export type Delivery =
   | { readonly ok: false; readonly error: unknown };
 
 /** The state of a session's transaction. */
-type SessionState = "none" | "open" | "failed";
+export type SessionState = "none" | "open" | "failed";
 
 /** States by the status letter of the protocol's ReadyForQuery message. */
 const states: Readonly<Record<string, SessionState>> = { I: "none", T: "open", E: "failed" };

@@ -13,7 +13,7 @@ import {
 } from "./execute.ts";
 import { hold, resume } from "./holding.ts";
 import { type Lock, readLocks } from "./locks.ts";
-import type { Session, SessionAnswer } from "./session.ts";
+import type { Session, SessionAnswer, SessionState } from "./session.ts";
 import type { Request, Side } from "./side.ts";
 import type { World } from "./world.ts";
 
@@ -44,6 +44,8 @@ export type Actor = {
   readonly running: Running;
   /** `undefined` while it waits. */
   answer: SessionAnswer | undefined;
+  /** The state of its transaction at the answer. The call may begin another one before the turn is over. */
+  state: SessionState;
 };
 
 type Happened = {
@@ -65,8 +67,8 @@ export async function takeTurn(
   isAlone = false,
 ): Promise<readonly Lock[] | undefined> {
   const running = startRunning(order.world, request, trailOf(order, request.session));
-  const actors = new Map([[request.session, { side: side.place, running, answer: undefined }]]);
-  order.turn = { answers: [], acted: actors };
+  const actor: Actor = { side: side.place, running, answer: undefined, state: "open" };
+  order.turn = { answers: [], acted: new Map([[request.session, actor]]) };
   send(order, side, request, running);
   for (;;) {
     await untilQuiet(order);
@@ -87,6 +89,7 @@ export async function takeTurn(
       side: next.place,
       running: resumed,
       answer: undefined,
+      state: "open",
     });
     next.request.state = "sent";
     resume(next.request.session.process);
@@ -153,7 +156,7 @@ function answer(order: Order, side: Side, request: Request, executed: Executed):
   refuseTimeout(side.name, request.query.text, given);
   order.turn.answers.push([side.place, given]);
   const actor = order.turn.acted.get(request.session);
-  if (actor !== undefined) actor.answer = given;
+  if (actor !== undefined) Object.assign(actor, { answer: given, state: request.session.state() });
   const at = side.requests.indexOf(request);
   if (isUncommitted) {
     side.requests[at] = {

@@ -81,7 +81,7 @@ export function watchOrder(order: Order, hasFootprints: boolean): Watch {
           outcome: outcomeOf(answer),
           isResumed,
           starts: running.starts && !isResumed,
-          ends: answer !== undefined && session.state() === "none",
+          ends: actor.state === "none",
           before: before.filter(isOwn),
           after: after.filter(isOwn),
           baseline: isResumed ? undefined : baseline,
@@ -97,7 +97,7 @@ export function watchOrder(order: Order, hasFootprints: boolean): Watch {
       const { text } = request.query;
       const earlier = tables;
       const mayCommit = actors.some(
-        ([session, { running }]) => session.state() !== "open" || running.kind === "other",
+        ([, { state, running }]) => state !== "open" || running.kind === "other",
       );
       if (mayCommit) tables = await world.readTables(earlier, after);
       return {
@@ -107,7 +107,7 @@ export function watchOrder(order: Order, hasFootprints: boolean): Watch {
         ],
         hazards: new Set<Hazard>(footprints.flatMap(({ hazards }) => [...hazards])),
         resumes: actors.length > 1,
-        autocommits: actors.some(([session, actor]) => mayHaveAutocommitted(session, actor)),
+        autocommits: actors.some(([, actor]) => mayHaveAutocommitted(actor)),
         hidesRows: after.some(({ mode }) => mode === "AccessExclusiveLock"),
         isCompound: kindOf(text) === "other" && isCompound(text, isAutocommit),
         committed: mayCommit ? { before: earlier, after: tables } : undefined,
@@ -147,8 +147,8 @@ function progressOf({ requests, ended }: Side): string {
   return `${requests.length} ${ended === undefined}`;
 }
 
-function mayHaveAutocommitted(session: Session, { running, answer }: Actor): boolean {
+function mayHaveAutocommitted({ running, answer, state }: Actor): boolean {
   const { kind, probe } = running;
   if (kind !== "query" || outcomeOf(answer) !== "answered") return false;
-  return session.state() === "none" && (probe === undefined || hasWritten(probe));
+  return state === "none" && (probe === undefined || hasWritten(probe));
 }
