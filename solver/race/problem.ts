@@ -15,3 +15,8 @@ export class RaceProblem extends Error {
 export class Undecided extends Error {
   override readonly name = "Undecided";
 }
+
+/** The end of an HTTP request or a command that failed. Its message, such as `HTTP 500`, is compared exactly. */
+export class CallFailure extends Error {
+  override readonly name = "CallFailure";
+}

@@ -21,6 +21,8 @@ export type LevelOptions = {
   readonly varying: Varying;
   /** Runs every order with the simple explorer that tests compare the reduction with. */
   readonly isEach?: boolean;
+  /** Whether the calls are known to depend on each other outside the database, so that no order may be skipped. */
+  readonly sharesMemory?: boolean;
   readonly runsMax: number;
   /** Whether to stop at the first order that is broken. */
   readonly stopsAtFirst?: boolean | undefined;
@@ -64,7 +66,7 @@ export async function raceLevel(
     runs: 0,
     hasAutocommit: false,
     hasSplit: false,
-    isReduced: options.isEach !== true,
+    isReduced: options.isEach !== true && options.sharesMemory !== true,
     isReported: false,
     notes: new Set(),
   };

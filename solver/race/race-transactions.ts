@@ -57,7 +57,7 @@ async function raceIn(
     const explored = [];
     let isReported = false;
     for (const level of levels) {
-      const own = rulesJudge(world.observer, file);
+      const own = rulesJudge(world.observer, head.transactions, file.rules);
       const judge = rules.length > 0 ? own.judge : serialJudge(world, calls, { level, varying });
       const found = await raceLevel(world, calls, {
         level,

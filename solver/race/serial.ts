@@ -1,6 +1,7 @@
 import { inspect } from "node:util";
 import type { Race, RaceAnswer, RaceLevel } from "@receipts/formats/solver/race.ts";
 import { compareTurns, type Varying } from "./explore/varying.ts";
+import { CallFailure } from "./problem.ts";
 import type { Judge } from "./race-level.ts";
 import { answerOf, committedOf, type Reading } from "./result/committed.ts";
 import { type RanOrder, runOrder } from "./run/run-order.ts";
@@ -23,6 +24,8 @@ export type SerialOptions = {
   readonly connectionsMax?: number;
   /** Called before every serial order. */
   readonly before?: (() => unknown) | undefined;
+  /** Whether to compare what the calls return, in place of the answers to their statements. */
+  readonly comparesResults?: boolean;
 };
 
 /**
@@ -41,7 +44,8 @@ export function serialJudge(world: World, calls: readonly Call[], options: Seria
     const counted = [...calls.keys()].filter((place) => failures[place] !== "40001");
     const matches = (serial: readonly Left[]) => {
       const varying = withNumbers(options.varying, schema.numbered);
-      const text = (one: Left) => endText(one, succeeded, { tables: schema.tables, varying });
+      const textOf = options.comparesResults === true ? resultText : endText;
+      const text = (one: Left) => textOf(one, succeeded, { tables: schema.tables, varying });
       const end = text(left);
       return serial.some((one) => text(one) === end);
     };
@@ -84,6 +88,7 @@ export function withDefaultRules(race: Race): Race {
 function failureOf(ended: Ended | undefined): string | undefined {
   if (ended?.ok !== false) return undefined;
   const { thrown } = ended;
+  if (thrown instanceof CallFailure) return sqlStateOf(thrown) ?? thrown.message;
   const text = thrown instanceof Error ? `${thrown.name}: ${thrown.message}` : inspect(thrown);
   return sqlStateOf(thrown) ?? text.replace(/[\w-]+/g, (word) => (/\d/.test(word) ? "#" : word));
 }
@@ -145,6 +150,11 @@ function endText({ ran, tables }: Left, places: readonly number[], reading: Read
     }
   }
   return JSON.stringify([committedOf(tables, reading), places.map((place) => told.get(place))]);
+}
+
+/** Returns the tables that an order left, and the values that its calls returned. */
+function resultText({ ran, tables }: Left, places: readonly number[], reading: Reading): string {
+  return JSON.stringify([committedOf(tables, reading), places.map((place) => ran.ended[place])]);
 }
 
 function permutations(places: readonly number[]): readonly (readonly number[])[] {

@@ -13,6 +13,10 @@ export const programSchema = `
   create table child (id serial primary key, a int references a on delete cascade);
   create table tag (a int references a);
   create table late (n int unique deferrable initially deferred, a int references a deferrable initially deferred);
+  create table loose (id int primary key);
+  create table tied (loose int references loose deferrable initially deferred);
+  insert into loose values (1), (2);
+  insert into tied values (2);
   create table source (n int not null);
   create table early (at timestamptz default now(), xid xid8 default pg_current_xact_id());
   create table exact (at timestamptz default clock_timestamp());
@@ -74,6 +78,15 @@ export const features: Readonly<Record<string, readonly (readonly string[])[]>> 
     ["delete from a where id = 1"],
     ["insert into late values (1, 1)"],
     ["select count(*) from child"],
+  ],
+  "deferred foreign keys": [
+    ["insert into tied values (1)"],
+    ["insert into tied values (3)"],
+    ["insert into loose values (3)"],
+    ["delete from loose where id = 1"],
+    ["delete from loose where id = 2"],
+    ["delete from tied"],
+    ["select id from loose order by id for update skip locked"],
   ],
   upserts: [
     ["insert into b values (2, 1) on conflict (id) do update set n = b.n + 1 returning n"],

@@ -55,6 +55,17 @@ test.for([
   expectSameTree({ level: "read committed", sides: [first, ["select n from b"]] }),
 );
 
+test.for([
+  ["insert into tied values (1)", "delete from loose where id = 1"],
+  ["insert into tied values (3)", "insert into loose values (3)"],
+  ["delete from loose where id = 2", "delete from tied"],
+])("a deferred foreign key gives the same tree for %s against %s", (statements) =>
+  expectSameTree({
+    level: "read committed",
+    sides: statements.map((text) => ["begin", text, "select n from b", "commit"]),
+  }),
+);
+
 async function expectSameTree(program: Program): Promise<void> {
   const [reduced, each] = await raceBothWays(program);
   // This note would mean that the reduction noticed its own mistake, and was dropped.

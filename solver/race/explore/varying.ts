@@ -23,7 +23,7 @@ export const placeKey = (
 ): string => `${what} ${at} ${shapeOf(text)}`;
 
 /** Returns a text without the values that a client may have written into it. */
-function shapeOf(text: string): string {
+export function shapeOf(text: string): string {
   return replaceLiterals(text, () => "?");
 }
 

@@ -12,9 +12,12 @@ export type RulesJudge = {
 };
 
 /** Returns a judge for a file's rules. As in a CHECK, false in any row breaks a rule, and null does not. */
-export function rulesJudge(observer: Observer, { transactions, rules }: RaceFile): RulesJudge {
+export function rulesJudge(
+  observer: Observer,
+  names: readonly string[],
+  rules: RaceFile["rules"],
+): RulesJudge {
   const checked = rules.map(() => false);
-  const names = transactions.map(({ name }) => name);
   /** By transaction: what it read when it last succeeded, which gives the nulls of a failed one their types. */
   const lastRead = new Map<number, Read>();
   const judge: Judge = async ({ ended }) => {

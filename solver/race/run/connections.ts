@@ -5,6 +5,7 @@ import {
   connect,
   type DatabaseAddress,
   type Observer,
+  type OwnSession,
   openSession,
   type Session,
 } from "./session.ts";
@@ -15,10 +16,10 @@ export type Connections = {
   /** Stays valid when its connection is replaced. */
   readonly observer: Observer;
   /** By side: the sessions that are open. */
-  readonly sessions: readonly (readonly Session[])[];
+  readonly sessions: readonly (readonly OwnSession[])[];
   /** The sessions that have state which only a new connection clears. */
   readonly spent: Set<Session>;
-  readonly openSession: (side: number) => Promise<Session>;
+  readonly openSession: (side: number) => Promise<OwnSession>;
   /** Clears or closes each session, sets its default isolation level, and publishes all counts. */
   readonly clear: (level?: RaceLevel["level"]) => Promise<void>;
   readonly close: () => Promise<void>;
@@ -40,14 +41,15 @@ export function connectionsTo(
 ): Connections {
   let client = first;
   let level: RaceLevel["level"] = "read committed";
-  const sessions: Session[][] = Array.from({ length: sides }, () => []);
+  const sessions: OwnSession[][] = Array.from({ length: sides }, () => []);
   const spent = new Set<Session>();
   const closeSpent = async () => {
+    const closing = sessions.flat().filter((it) => spent.has(it));
     for (const own of sessions) own.splice(0, own.length, ...own.filter((it) => !spent.has(it)));
-    await Promise.all([...spent].map((session) => session.close()));
+    await Promise.all(closing.map((session) => session.close()));
     spent.clear();
   };
-  const clear = async (session: Session) => {
+  const clear = async (session: OwnSession) => {
     session.forgetPrepared();
     const [answer] = await session.send({ text: forget(level) });
     if ("refused" in answer) spent.add(session);

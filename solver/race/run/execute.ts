@@ -67,9 +67,10 @@ export function startRunning(world: World, request: Request, trail: Trail): Runn
   for (const hazard of hazardsOfStatement({ text: opening ?? "" }, functions)) {
     if (hazard !== "opaque") hazards.add(hazard);
   }
-  if (hazards.has("catalog") && !world.hasTemplate()) throw new NeedsTemplate();
+  if (hazards.has("catalog") && !world.hasTemplate() && !world.hasGuests) throw new NeedsTemplate();
   if (hazards.has("session") || anywhere.has("session")) world.spent.add(session);
-  trail.mayTimeOut ||= hazards.has("lock timeout") || anywhere.has("lock timeout");
+  if (session.timeouts?.has("other timeout")) hazards.add("other timeout");
+  trail.mayTimeOut ||= [hazards, anywhere, session.timeouts].some((it) => it?.has("lock timeout"));
   return {
     kind: kindOf(query.text),
     hazards,
@@ -82,14 +83,14 @@ export function startRunning(world: World, request: Request, trail: Trail): Runn
 
 /** Sends a statement together with the commands that the scheduler needs around it. */
 export async function execute(world: World, request: Request, context: Context): Promise<Executed> {
-  const { session, query, opening } = request;
+  const { session, opening } = request;
   const { trail, running, sending } = context;
   // BEGIN was sent when the call asked for it. Repeating it makes now() the time of this turn.
   if (opening !== undefined) await command(session, `rollback; ${opening}`);
   if (trail.mayTimeOut) running.hasLockTimeout = await hasLockTimeout(request, running);
   const isWrapped = running.kind === "query" && session.state() === "none" && sending().wraps;
   if (isWrapped) await command(session, "begin");
-  let [answer, delivery] = await session.send(query);
+  let [answer, delivery] = await request.send();
   await observe(session, context, isWrapped);
   const isUncommitted = isWrapped && sending().splits && hasWritten(running.probe);
   if (isWrapped && !isUncommitted) {

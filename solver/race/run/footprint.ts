@@ -110,17 +110,26 @@ export function footprintOf(
   };
   const { reads, writes, excludes } = held;
   const end: Part = { ...common, what: "end", reads, writes, excludes };
-  if (kind === "end") return { parts: [end], hazards };
+  const ending = [...keyChecksOf(common, held, schema), end];
+  if (kind === "end") return { parts: ending, hazards };
   if (kind !== "query") return { parts: [{ ...common, queues: kind === "release" }], hazards };
   const statement = { ...common, ...statementOf({ ...observed, hazards }, held, schema) };
-  return { parts: ends ? [statement, end] : [statement], hazards };
+  return { parts: ends ? [statement, ...ending] : [statement], hazards };
+}
+
+/** Returns the queries with which a commit may check deferred foreign keys, as one statement. */
+function keyChecksOf(common: Part, held: Held, { deferredKeys }: Schema): readonly Part[] {
+  const reads = new Set([...held.changes].flatMap((oid) => deferredKeys.get(oid) ?? []));
+  if (reads.size === 0) return [];
+  return [{ ...common, what: "statement", takesSnapshot: true, reads, shares: reads }];
 }
 
 /** Returns whether locks were released unseen, or other code ran than that of the statement. */
 function isUnknown(observed: Observed, held: Held, { deferring }: Schema): boolean {
   const { kind, outcome, ends, probe, wasOpaque } = observed;
   if (held.hasOthers || outcome === "refused") return true;
-  if (outcome === "waits") return kind !== "query";
+  // An autocommit query that waits after its probe is waiting in a deferred check.
+  if (outcome === "waits") return kind !== "query" || probe !== undefined;
   if (kind === "query" && probe === undefined) return true;
   return ends && (wasOpaque || meet(held.writes, deferring));
 }

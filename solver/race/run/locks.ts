@@ -64,9 +64,12 @@ const probeText = `select ${columns}, current_setting('transaction_isolation') a
  * would otherwise take the transaction's snapshot.
  */
 export async function probeSession(session: Session): Promise<Probe> {
-  const [answer, delivery] = await session.send({ text: probeText, types: asText });
-  if (!delivery.ok) throw failureOf(answer);
-  const { rows } = delivery.result as { readonly rows: readonly LockRow[] };
+  const [answer] = await session.send({ text: probeText, types: asText });
+  if ("refused" in answer) throw failureOf(answer);
+  const names = answer.columns?.map(({ name }) => name) ?? [];
+  const rows = answer.rows.map(
+    (row) => Object.fromEntries(names.map((name, at) => [name, row[at]])) as LockRow,
+  );
   return { level: rows[0]?.level ?? "", locks: rows.map(lockOf) };
 }
 

@@ -1,4 +1,4 @@
-import { RaceProblem } from "../problem.ts";
+import { RaceProblem, Undecided } from "../problem.ts";
 import type { Connections } from "./connections.ts";
 import { saveTemplate, type Template } from "./database.ts";
 import { prepareRefill } from "./refill.ts";
@@ -26,10 +26,14 @@ export type Restorer = {
 /** The oids of pg_proc, pg_attrdef, pg_cast, pg_constraint, pg_operator, pg_rewrite, pg_trigger and pg_policy. */
 const codeCatalogs = [1255, 2604, 2605, 2606, 2617, 2618, 2620, 3256];
 
+const unrestorable =
+  "the application changed the schema, a materialized view or a large object, which cannot be undone while it stays connected";
+
 export async function prepareRestore(
   place: DatabaseAddress,
   connections: Connections,
   schema: Schema,
+  guests: readonly number[] | undefined,
 ): Promise<Restorer> {
   const { observer } = connections;
   const refill = await prepareRefill(observer, schema);
@@ -37,7 +41,7 @@ export async function prepareRestore(
   const refillAll = refill(new Set(schema.relations.keys()));
   // Every order starts from refilled tables, whose row order and statistics differ from those of the setup.
   await observer.query(`${refillAll}; ${publishCounts}`);
-  await untilAlone(observer);
+  await untilAlone(observer, guests ?? []);
   let counts = await readCounts();
   let template: Template | undefined;
   let isCodeChanged = false;
@@ -52,6 +56,7 @@ export async function prepareRestore(
     const hasOthers = ![...written].every(isRefilled);
     counts = now;
     isCodeChanged ||= codeCatalogs.some((oid) => written.has(oid));
+    if (hasOthers && guests !== undefined) throw new Undecided(unrestorable);
     if (template !== undefined && (hasOthers || (await template.isClusterChanged(observer)))) {
       await connections.close();
       await template.restore();

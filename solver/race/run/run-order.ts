@@ -4,11 +4,11 @@ import { makeBell } from "./bell.ts";
 import { NeedsTemplate } from "./execute.ts";
 import { resume } from "./holding.ts";
 import type { Session, SessionAnswer } from "./session.ts";
-import { Abandoned, type Call, type Ended, nextRequest, type Side } from "./side.ts";
+import { abandoned, type Call, type Ended, nextRequest, type Side } from "./side.ts";
 import { makeSlots } from "./slots.ts";
 import { startSide } from "./start-side.ts";
 import { explainStuck } from "./stuck.ts";
-import { type Order, untilQuiet } from "./take-turn.ts";
+import { failOrder, type Order, untilQuiet } from "./take-turn.ts";
 import { type Seen, watchOrder } from "./watch.ts";
 import type { World } from "./world.ts";
 
@@ -93,8 +93,7 @@ async function attemptOrder(
   await world.reset(level);
   const bell = makeBell();
   const slots = makeSlots(connectionsMax);
-  const started = calls.map((call, place) => startSide(world, bell, { place, call, slots }));
-  const sides = started.map(({ side }) => side);
+  const sides: Side[] = [];
   const order: Order = {
     world,
     bell,
@@ -106,6 +105,9 @@ async function attemptOrder(
     running: new Map(),
     failure: undefined,
   };
+  const fail = (error: unknown) => failOrder(order, error);
+  const started = calls.map((call, place) => startSide(world, bell, { place, call, slots, fail }));
+  sides.push(...started.map(({ side }) => side));
   const watch = watchOrder(order, hasFootprints);
   // The rows of a locked table are known only if the turns before the lock were observed.
   const unobserved = known.some(({ seen }) => seen?.hidesRows) ? [] : known;
@@ -168,7 +170,7 @@ async function giveUp(order: Order): Promise<void> {
   order.sending = { ...order.sending, isOver: true };
   for (const request of sides.flatMap(({ requests }) => [...requests])) {
     if (!running.has(request)) {
-      request.settle({ ok: false, error: new Abandoned("this interleaving has ended") });
+      request.settle({ ok: false, error: abandoned() });
       continue;
     }
     resume(request.session.process);
@@ -177,10 +179,9 @@ async function giveUp(order: Order): Promise<void> {
   const rollBack = (session: Session) =>
     session.state() === "none" ? undefined : session.send({ text: "rollback" });
   const busy = new Map([...running].map(([{ session }, { done }]) => [session, done]));
-  await Promise.all(
-    world.sessions.flat().map(async (session) => {
-      await busy.get(session);
-      await rollBack(session);
-    }),
-  );
+  const own = world.sessions.flat().map(async (session) => {
+    await busy.get(session);
+    await rollBack(session);
+  });
+  await Promise.all([...own, ...busy.values()]);
 }

@@ -33,8 +33,10 @@ export type Schema = {
   readonly relations: ReadonlyMap<number, Relation>;
   /** The `columnKey` of each column that a sequence fills. */
   readonly numbered: ReadonlySet<string>;
-  /** The tables for which a commit may run deferred checks or triggers. */
+  /** The tables for which a commit may run deferred triggers, or checks other than those in `deferredKeys`. */
   readonly deferring: ReadonlySet<number>;
+  /** By table: the tables that a commit reads to check deferred foreign keys, if the transaction wrote to it. */
+  readonly deferredKeys: ReadonlyMap<number, readonly number[]>;
   /** The declared log tables and their sequences. */
   readonly logs: ReadonlySet<number>;
   readonly code: SchemaCode;
@@ -49,16 +51,29 @@ const ofTheRace = `relnamespace in (select oid from pg_namespace
 
 /** Describes the objects that the setup created. `logs` names the tables whose row order does not matter. */
 export async function readSchema(observer: pg.Client, logs: readonly string[]): Promise<Schema> {
-  const { rows: deferring } = await observer.query<{ oid: number }>(
-    "select tgrelid as oid from pg_trigger where tgdeferrable",
-  );
   return {
     tables: await tablesOf(observer),
     relations: await relationsOf(observer),
     numbered: await numberedColumns(observer),
-    deferring: new Set(deferring.map(({ oid }) => oid)),
+    ...(await deferredChecks(observer)),
     logs: await readLogTables(observer, logs),
     code: await readSchemaCode(observer),
+  };
+}
+
+/** A foreign key on a partitioned table reads partitions that its triggers do not name. */
+async function deferredChecks(
+  observer: pg.Client,
+): Promise<Pick<Schema, "deferring" | "deferredKeys">> {
+  const { rows } = await observer.query<{ oid: number; areKeys: boolean; others: number[] }>(`
+    select tgrelid as oid, array_agg(distinct tgconstrrelid) as others,
+      bool_and(coalesce(contype = 'f' and relkind = 'r' and tgparentid = 0, false)) as "areKeys"
+    from pg_trigger left join pg_constraint k on k.oid = tgconstraint
+      left join pg_class c on c.oid = tgconstrrelid
+    where tgdeferrable group by tgrelid`);
+  return {
+    deferring: new Set(rows.flatMap(({ oid, areKeys }) => (areKeys ? [] : oid))),
+    deferredKeys: new Map(rows.map(({ oid, others }) => [oid, [oid, ...others]])),
   };
 }
 

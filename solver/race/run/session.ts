@@ -1,7 +1,8 @@
 import type { EventEmitter } from "node:events";
 import pg from "pg";
 import { Undecided } from "../problem.ts";
-import { isLogged, onLogged } from "../server/server-log.ts";
+import { awaitedLock, isLogged, onLogged } from "../server/server-log.ts";
+import type { Hazards } from "./hazards.ts";
 
 /** A column of an answer, with its source table and column number, or 0 if it has none. */
 type AnswerColumn = {
@@ -35,17 +36,26 @@ export type Delivery =
 export type SessionState = "none" | "open" | "failed";
 
 /** States by the status letter of the protocol's ReadyForQuery message. */
-const states: Readonly<Record<string, SessionState>> = { I: "none", T: "open", E: "failed" };
+export const states: Readonly<Record<string, SessionState>> = { I: "none", T: "open", E: "failed" };
+
+/** The outcome of a statement, for the scheduler and for the code that sent it. */
+export type Reply = readonly [SessionAnswer, Delivery];
 
 /** A connection that reports when its statement waits for a lock. */
 export type Session = {
   /** The id of its server process. */
   readonly process: number;
   /** Queues a statement, and resolves when the server is ready for the next one. */
-  readonly send: (query: pg.QueryConfig) => Promise<readonly [SessionAnswer, Delivery]>;
+  readonly send: (query: pg.QueryConfig) => Promise<Reply>;
   readonly state: () => SessionState;
   /** Called with the name of the lock that the statement waits for, after the server's deadlock check. */
   onWait: (lock: string) => void;
+  /** The timeouts that may have been set without a turn. */
+  readonly timeouts?: Hazards;
+};
+
+/** A session that the scheduler opened itself, and lends to a call. */
+export type OwnSession = Session & {
   /** Called with each notice above the level LOG, which an application does not receive by default. */
   onNotice: (notice: unknown) => void;
   /** Makes the driver prepare its named statements again, after DEALLOCATE ALL. */
@@ -103,7 +113,7 @@ export async function connect(place: DatabaseAddress): Promise<pg.Client> {
 }
 
 /** Opens a session for the code of a race. */
-export async function openSession(place: DatabaseAddress): Promise<Session> {
+export async function openSession(place: DatabaseAddress): Promise<OwnSession> {
   const client = await connect(place);
   const wire = wireOf(client);
   const { rows } = await client.query<{ pid: number }>("select pg_backend_pid() as pid");
@@ -134,7 +144,7 @@ export async function openSession(place: DatabaseAddress): Promise<Session> {
   });
   // After a FATAL error, the server closes the connection instead.
   wire.on("end", () => onReady());
-  const sendNow = async (query: pg.QueryConfig): Promise<readonly [SessionAnswer, Delivery]> => {
+  const sendNow = async (query: pg.QueryConfig): Promise<Reply> => {
     seen = { done: "", columns: undefined, rows: [] };
     // The server sends an error before it releases the locks, and ReadyForQuery after.
     const ready = new Promise<void>((resolve) => {
@@ -148,7 +158,7 @@ export async function openSession(place: DatabaseAddress): Promise<Session> {
     return [delivery.ok ? seen : refusal(delivery.error), delivery];
   };
   let last: Promise<unknown> = Promise.resolve();
-  const session: Session = {
+  const session: OwnSession = {
     process: Number(rows[0]?.pid),
     send: (query) => {
       const sent = last.then(() => sendNow(query));
@@ -167,7 +177,7 @@ export async function openSession(place: DatabaseAddress): Promise<Session> {
   // A wait is reported twice: as a notice, unless client_min_messages hides it, and in the server's log.
   const reportedOnce = new Set<string>();
   const report = (message: string) => {
-    const lock = /^process \d+ still waiting for (.*) after /.exec(message)?.[1];
+    const lock = awaitedLock(message);
     if (lock === undefined || reportedOnce.delete(message)) return;
     if (isLogged(place.host)) reportedOnce.add(message);
     session.onWait(lock);

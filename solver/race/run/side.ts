@@ -1,5 +1,5 @@
 import type pg from "pg";
-import type { Delivery, Session } from "./session.ts";
+import type { Delivery, Reply, Session } from "./session.ts";
 
 /** The connection that a call uses. */
 export type Connection = {
@@ -20,6 +20,14 @@ export type Controls = {
   readonly step: (name: string) => Promise<void>;
   /** Marks the call as running, or as waiting for another call in the same process. */
   readonly setAtWork: (isAtWork: boolean) => void;
+  /** Parks a statement on a session that the call has brought along. */
+  readonly submit: (statement: Statement) => void;
+  /** While a call is busy, no turn is taken, even if it has parked a statement. */
+  readonly setBusy: (isBusy: boolean) => void;
+  /** Ends the order with an error. */
+  readonly fail: (error: unknown) => void;
+  /** Returns whether the order has ended. */
+  readonly isOver: () => boolean;
 };
 
 /** One side of a race: its code asks for connections, sends statements, and ends. */
@@ -28,17 +36,23 @@ export type Call = {
   readonly run: (connect: () => Promise<Connection>, controls: Controls) => Promise<unknown>;
 };
 
-/** A statement that the code has sent and that has no answer yet. */
-export type Request = {
+/** A statement that needs a turn. */
+export type Statement = {
   readonly session: Session;
   readonly query: pg.QueryConfig;
+  /** Sends it to the server, in the form in which the code sent it. */
+  readonly send: () => Promise<Reply>;
   /** The BEGIN that was sent just before, if any. */
   readonly begin: string | undefined;
   /** The commands that opened the transaction, if this is its first statement. They are repeated in its turn. */
   readonly opening: string | undefined;
+  readonly settle: (delivery: Delivery) => void;
+};
+
+/** A statement that the code has sent and that has no answer yet. */
+export type Request = Statement & {
   /** Whether this is the commit of an autocommit statement, which the scheduler sends as a separate turn. */
   readonly isImplicit: boolean;
-  readonly settle: (delivery: Delivery) => void;
   /** A request is parked until its turn, then sent, and may then wait for a lock. */
   state: "parked" | "sent" | "waits";
   /** The lock that it waits for, and the sequence number of that wait. */
@@ -59,12 +73,20 @@ export type Side = {
   readonly requests: Request[];
   /** Whether the call is running towards its next statement or its end. */
   isAtWork: boolean;
+  /** Whether it may still send further statements beside those that are parked. */
+  isBusy: boolean;
+  /** The sessions on which it has sent statements. */
+  readonly sessions: Set<Session>;
   ended: Ended | undefined;
 };
 
 /** Thrown into calls that are still running when their order ends. */
 export class Abandoned extends Error {
   override readonly name = "Abandoned";
+}
+
+export function abandoned(): Abandoned {
+  return new Abandoned("this interleaving has ended");
 }
 
 /** Returns the statement for a side's next turn. A connection runs one statement at a time. */

@@ -20,10 +20,12 @@ export async function explainStuck(
       "select pg_blocking_pids($1) as pids",
       [waiting.session.process],
     );
-    const holders = world.sessions.flatMap((sessions, place) =>
-      sessions.some(({ process }) => rows[0]?.pids.includes(process)) ? [sides[place]?.name] : [],
+    const holders = sides.flatMap((side) =>
+      [...side.sessions].some(({ process }) => rows[0]?.pids.includes(process)) ? [side.name] : [],
     );
-    const whose = holders.includes(name) ? `another connection of ${name}` : holders.join(" and ");
+    const whose = holders.includes(name)
+      ? `another connection of ${name}`
+      : holders.join(" and ") || "a connection outside the calls";
     told.push(`${name} is blocked forever on a lock held by ${whose}: ${waiting.query.text}`);
   }
   return told;

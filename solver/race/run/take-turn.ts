@@ -110,12 +110,16 @@ function runningOf({ running }: Order, request: Request): Running {
   return found.running;
 }
 
-/** Reads the locks of all sessions. */
-export function look({ world }: Pick<Order, "world">): Promise<readonly Lock[]> {
-  return readLocks(
-    world.observer,
-    world.sessions.flat().map(({ process }) => process),
-  );
+/** Reads the locks of all sessions that have sent a statement. */
+export function look({ world, sides }: Order): Promise<readonly Lock[]> {
+  const processes = sides.flatMap(({ sessions }) => [...sessions].map(({ process }) => process));
+  return readLocks(world.observer, processes);
+}
+
+/** Makes the scheduler throw an error from the background. */
+export function failOrder(order: Order, error: unknown): void {
+  order.failure ??= { error };
+  order.bell.ring();
 }
 
 /** Returns whether a request still waits for the lock that it reported, and not for another. */
@@ -127,10 +131,7 @@ function isStillWaiting({ session, lock }: Request, locks: readonly Lock[]): boo
 
 function send(order: Order, side: Side, request: Request, running: Running): void {
   const { session, query } = request;
-  const fail = (error: unknown) => {
-    order.failure ??= { error };
-    order.bell.ring();
-  };
+  const fail = (error: unknown) => failOrder(order, error);
   request.state = "sent";
   session.onWait = (lock) => {
     if (request.state !== "sent" || !order.running.has(request)) return;
@@ -162,6 +163,7 @@ function answer(order: Order, side: Side, request: Request, executed: Executed):
     side.requests[at] = {
       ...request,
       query: { text: implicitText },
+      send: () => request.session.send({ text: implicitText }),
       isImplicit: true,
       settle: (committed) => request.settle(committed.ok ? delivery : committed),
       state: "parked",
@@ -187,7 +189,7 @@ export async function untilQuiet(order: Order): Promise<void> {
   const { sides, bell } = order;
   for (;;) {
     if (order.failure !== undefined) throw order.failure.error;
-    const atWork = sides.find(({ isAtWork }) => isAtWork);
+    const atWork = sides.find(({ isAtWork, isBusy }) => isAtWork || isBusy);
     const sent = sides.flatMap(({ requests }) => requests).find(({ state }) => state === "sent");
     if (atWork === undefined && sent === undefined) return;
     const limit = sent === undefined ? idleMsMax : statementMsMax;

@@ -25,6 +25,8 @@ export type World = Pick<Connections, "observer" | "sessions" | "spent" | "openS
     readonly readTables: (before?: Tables, locks?: readonly Lock[]) => Promise<Tables>;
     /** Whether sessions must publish their counts after each transaction. */
     readonly needsCounts: boolean;
+    /** Whether an application keeps its own connections, so that the database cannot be replaced. */
+    readonly hasGuests: boolean;
     readonly marks: Marks;
   };
 
@@ -39,6 +41,8 @@ export type WorldOptions = {
   readonly sides: number;
   /** The tables whose row order does not matter. */
   readonly logs?: readonly string[] | undefined;
+  /** The server processes of an application's own connections. They must have published their counts. */
+  readonly guests?: readonly number[] | undefined;
 };
 
 /** Up to this number of tables, reading all of them is faster than asking which were written. */
@@ -47,18 +51,19 @@ const fewTables = 8;
 /** Takes the current contents of a database as the state from which every order starts. */
 export async function openWorld(
   place: DatabaseAddress,
-  { sides, logs = [] }: WorldOptions,
+  { sides, logs = [], guests }: WorldOptions,
 ): Promise<World> {
   const client = await connect(place);
   const schema = await readSchema(client, logs);
   const { tables, relations, code } = schema;
   const connections = connectionsTo(place, client, sides);
   const { observer, sessions, openSession } = connections;
-  const restorer = await prepareRestore(place, connections, schema);
+  const restorer = await prepareRestore(place, connections, schema, guests);
   const found = await readRows(observer, tables);
   const initial = tables.map((table) => found.get(table) ?? []);
   const hasViews = [...relations.values()].some(({ kind }) => kind === "m");
-  if (hasViews || code.anywhere.has("catalog")) await restorer.saveTemplate();
+  const hasGuests = guests !== undefined;
+  if (!hasGuests && (hasViews || code.anywhere.has("catalog"))) await restorer.saveTemplate();
   const areIdsObserved = [...code.onRead.values()].some((hazards) => hazards.has("ids"));
   const marks: Marks = { hasUncounted: false, areIdsObserved };
   return {
@@ -68,6 +73,7 @@ export async function openWorld(
     schema,
     initial,
     marks,
+    hasGuests,
     needsCounts: tables.length > fewTables || schema.logs.size > 0,
     reset: async (level) => {
       await connections.clear(level);

@@ -40,10 +40,13 @@ export function writtenBetween(before: Counts, after: Counts): ReadonlySet<numbe
 }
 
 /** Waits until the setup's connections have exited, and so published their counts. Gives up on one that stays. */
-export async function untilAlone(observer: Observer): Promise<void> {
+export async function untilAlone(observer: Observer, staying: readonly number[]): Promise<void> {
   for (let wait = 1; wait < 1000; wait *= 2) {
-    const { rowCount } = await observer.query(`select from pg_stat_activity
-      where datname = current_database() and pid <> pg_backend_pid() and backend_type = 'client backend'`);
+    const { rowCount } = await observer.query(
+      `select from pg_stat_activity where datname = current_database()
+      and pid <> all (pg_backend_pid() || $1::int[]) and backend_type = 'client backend'`,
+      [staying],
+    );
     if (rowCount === 0) return;
     await sleep(wait);
   }

@@ -37,3 +37,8 @@ export function onLogged(process: number, listener: (message: string) => void): 
   listeners.set(process, listener);
   return () => void listeners.delete(process);
 }
+
+/** Returns the name of the lock in a message about a lock wait. */
+export function awaitedLock(message: string): string | undefined {
+  return /^process \d+ still waiting for (.*) after /.exec(message)?.[1];
+}

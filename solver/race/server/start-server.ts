@@ -29,6 +29,10 @@ const settings: Readonly<Record<string, string>> = {
   shared_buffers: "64MB",
   // The activity counters of a session do not include those of its parallel workers.
   max_worker_processes: "0",
+  // For the sessions of an application, which may not be allowed to set these.
+  log_lock_waits: "on",
+  deadlock_timeout: "1ms",
+  jit: "off",
   ...logSettings,
 };
 
@@ -48,18 +52,19 @@ while kill -QUIT $server 2>/dev/null; do sleep 0.02; done
 cd / && rm -rf "$folder"`;
 
 /**
- * Starts a server on a socket in a temporary folder. Under root, which PostgreSQL refuses, it runs as
+ * Starts a server on a socket in a new folder in `parent`. Under root, which PostgreSQL refuses, it runs as
  * `nobody`. Throws a `RaceProblem` when PostgreSQL is missing or cannot start.
  */
 export async function startServer(
   installation: Installation | undefined = findInstallation(),
+  parent = tmpdir(),
 ): Promise<Server> {
   if (process.platform === "win32") {
     throw new RaceProblem("A race needs Linux or macOS: on Windows, run it in WSL.");
   }
   if (installation === undefined) throw new RaceProblem(notFoundMessage());
   const user = unprivileged();
-  const folder = mkdtempSync(join(tmpdir(), "yichus-race-"));
+  const folder = mkdtempSync(join(parent, "yichus-race-"));
   try {
     if (user !== undefined) chownSync(folder, user.uid, user.gid);
     chmodSync(folder, 0o755);

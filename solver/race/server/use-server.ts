@@ -12,8 +12,9 @@ const signals = { SIGHUP: 129, SIGINT: 130, SIGTERM: 143 } as const;
  */
 export async function useServer<Result>(
   work: (folder: string) => Promise<Result>,
+  parent?: string,
 ): Promise<Result> {
-  const server = mayStart() ? await startServer() : givenServer();
+  const server = mayStart() ? await startServer(undefined, parent) : givenServer();
   const leave = (signal: keyof typeof signals) => {
     resumeAll();
     process.exit(signals[signal]);
@@ -27,7 +28,8 @@ export async function useServer<Result>(
   }
 }
 
-function mayStart(): boolean {
+/** Returns whether Node's permission model lets this process start others. */
+export function mayStart(): boolean {
   return process.permission === undefined || process.permission.has("child");
 }
 
