@@ -1,24 +1,11 @@
-import { readFileSync } from "node:fs";
 import { command, type Program } from "@receipts/command-line/table.ts";
-import { whyNot } from "@receipts/disk/why.ts";
-import { admitFlags, batch, countMax, format, paths, result, yichus } from "./command-line.ts";
+import { admitFlags, batch, countMax, paths, yichus } from "./command-line.ts";
 import { templateNames } from "./init/templates.ts";
 import self from "./package.json" with { type: "json" };
-import { runsMaxDefault } from "./race/limits.ts";
-import type { Level, RaceWorld } from "./race/race-task.ts";
+import { race } from "./race-command.ts";
 
 // The commands of `yichus` that no page has: they ask for a server or an editor, or would make every page
 // with the solver heavier.
-
-const levels: Readonly<Record<string, readonly Level[]>> = {
-  "read-committed": ["read committed"],
-  "repeatable-read": ["repeatable read"],
-  serializable: ["serializable"],
-  all: ["read committed", "repeatable read", "serializable"],
-};
-
-/** The line width when the output is not a terminal. */
-const widthDefault = 100;
 
 const state = {
   takes: "file",
@@ -255,104 +242,6 @@ Exit codes: 0 no drift was found, which does not prove there is none; 1 drift wa
   },
   run: async (given, world) => (await import("./tasks/hunt.ts")).huntDrift(given, world),
 });
-
-const race = command({
-  name: "race",
-  about: "run every interleaving of SQL transactions on a temporary PostgreSQL server",
-  notes: `
-The file is plain SQL, which psql can also run. Marker comments divide it into sections:
-
-  -- race: selling the last ticket
-  -- setup
-  create table products (id int primary key, stock int not null);
-  insert into products values (1, 1);
-  -- transaction ana
-  begin;
-  select stock from products where id = 1;
-  update products set stock = /*stock*/1 - 1 where id = 1 and /*stock*/1 > 0;
-  commit;
-  -- transaction ben, retries 1
-  …
-  -- rule: stock is never negative
-  select stock >= 0 from products;
-
-/*stock*/1 is replaced by the value of the column stock that this transaction read earlier; the 1 is a
-placeholder. In a rule, /*ana.stock*/1 is the value that ana read. A rule is broken if any row is false.
-Without a rule, an interleaving fails if no serial order has its outcome or its errors; a serialization
-failure is reported as needing a retry. The setup may be the output of pg_dump.
-
-yichus starts a temporary server and connects to no other. PostgreSQL 15 or newer must be installed; set
-POSTGRES_BINDIR to choose an installation.
-
-Examples:
-  yichus race last-ticket.sql
-  yichus race last-ticket.sql --level all --result race.json
-  yichus race last-ticket.sql --level all --expect race.json
-
-Exit codes: 0 no interleaving breaks a rule, or the counts match --expect; 1 an interleaving breaks a rule,
---strict finds a database error, the counts differ from --expect, or the race is undecided; 2 could not run,
-and no result was written.`,
-  operands: {
-    file: { about: "SQL file with the setup, transactions and rules", reads: true },
-  },
-  flags: {
-    level: {
-      takes: "level",
-      about: "isolation level of the transactions",
-      choices: Object.keys(levels),
-      otherwise: "read-committed",
-    },
-    ...result,
-    expect: {
-      takes: "file",
-      about: "an earlier result whose counts must match",
-      reads: true,
-    },
-    strict: { about: "also fail when a transaction ends in a database error, such as a deadlock" },
-    runs: {
-      takes: "n",
-      about: "run at most this many interleavings per isolation level",
-      whole: [1, countMax],
-      otherwise: runsMaxDefault,
-    },
-    first: {
-      about: "stop at the first interleaving that breaks a rule, without counting the others",
-    },
-    logs: {
-      takes: "tables",
-      about:
-        "comma-separated tables in which the order, serial ids and times of inserted rows do not matter",
-    },
-    ...format,
-  },
-  run: async ({ file, level, ...options }, { out, error, write, progress }) => {
-    const { raceTask } = await import("./race/race-task.ts");
-    const { stdout } = process;
-    return raceTask(
-      file,
-      { ...options, levels: levels[level] ?? [] },
-      {
-        read: readOctets,
-        write: (path, text) => {
-          write([{ path, text }]);
-          return true;
-        },
-        out,
-        error,
-        progress: (at, runs) => progress(`${at}: ${runs} interleavings run`),
-        width: stdout.isTTY ? stdout.columns : widthDefault,
-      },
-    );
-  },
-});
-
-const readOctets: RaceWorld["read"] = (path) => {
-  try {
-    return { ok: true, octets: readFileSync(path) };
-  } catch (error) {
-    return { ok: false, why: whyNot(error) };
-  }
-};
 
 const lsp = command({
   name: "lsp",

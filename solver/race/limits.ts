@@ -20,3 +20,12 @@ export const sampleMax = 8;
 
 /** From this run on, a violation is printed at once. A shorter race is about to print its result anyway. */
 export const earlyReportRuns = 20;
+
+/** How long an application may compute without sending a statement, or take to start listening. */
+export const computingMsMax = 120_000;
+
+/** How long the proxy must be silent before a call is taken to have sent all of its parallel queries. */
+export const silenceMs = 20;
+
+/** How long an idle application is watched for statements of its own: in other processes, and in this one. */
+export const watchMs = { application: 500, library: 100 } as const;

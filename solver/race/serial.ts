@@ -84,6 +84,13 @@ export function withDefaultRules(race: Race): Race {
   return { ...race, rules: names.map((name) => ({ name, sql: null })) };
 }
 
+/** Adds `errorRule` after the explicit rules of a race, if an order breaks it. */
+export function withErrorRule(race: Race): Race {
+  const place = race.rules.length;
+  const isUsed = race.nodes.some((node) => !Array.isArray(node) && node.broken.includes(place));
+  return isUsed ? { ...race, rules: [...race.rules, { name: errorRule, sql: null }] } : race;
+}
+
 /** Identifies a failure by its SQLSTATE, or by its message without the ids, times and amounts in it. */
 function failureOf(ended: Ended | undefined): string | undefined {
   if (ended?.ok !== false) return undefined;

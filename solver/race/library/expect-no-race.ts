@@ -8,7 +8,8 @@ import { errorsAt, passes } from "../result/errors.ts";
 import { type Server, startServer } from "../server/start-server.ts";
 import { currentCall } from "./current-call.ts";
 import { raceCalls } from "./race-calls.ts";
-import type { NoRace, RaceOfCalls } from "./types.ts";
+import { openRaceDatabase } from "./race-database.ts";
+import type { NoRace, RaceDatabase, RaceOfCalls } from "./types.ts";
 
 const width = 110;
 
@@ -38,6 +39,15 @@ export async function expectNoRace(asked: RaceOfCalls): Promise<NoRace> {
   // A stack trace would only distract from the message.
   error.stack = `Error: ${error.message}`;
   throw error;
+}
+
+/**
+ * Creates a temporary database, and returns its connection string. Point the application's own client at it, and
+ * pass it to `expectNoRace` as the option `database`. Experimental.
+ */
+export async function raceDatabase(): Promise<RaceDatabase> {
+  server ??= startServer();
+  return openRaceDatabase((await server).folder);
 }
 
 /** Prints what qualifies a pass, if anything does, and returns it. */

@@ -3,7 +3,17 @@ import type { Pool } from "pg";
 /** What each call returned, by its name; `undefined` for one that threw. */
 type Told = Readonly<Record<string, unknown>>;
 
+/** A temporary database that any PostgreSQL client can connect to. It lasts until the process exits. */
+export type RaceDatabase = {
+  /** The connection string for a client that the calls share. A race that uses it runs every interleaving. */
+  readonly url: string;
+  /** Resolves to the connection string for a client that only the named call uses. */
+  readonly urlFor: (call: string) => Promise<string>;
+};
+
 export type RaceOfCalls = {
+  /** The database from `raceDatabase()`, if the calls use clients of their own. It is emptied for each race. */
+  readonly database?: RaceDatabase;
   /**
    * SQL that makes the tables, and the rows that every order starts from; or the application's own migrations,
    * given a pool. It runs once.

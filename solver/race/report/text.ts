@@ -85,7 +85,9 @@ function outcomeText({ transactions, rules }: Race, { orders, broken, ends }: Ra
     if (end === "ok") return [];
     const name = transactions[who];
     if (end === "waits") return [`${name} is blocked forever`];
-    return [`${name} ${isSqlState(end) ? refusalWords(end) : `threw: ${end}`}`];
+    if (isSqlState(end)) return [`${name} ${refusalWords(end)}`];
+    const isProcess = /^(?:HTTP \d+|exit code \d+|signal SIG\w+|no response)$/.test(end);
+    return [`${name} ${isProcess ? "failed" : "threw"}: ${end}`];
   });
   const unexpected = named.length < broken.length ? ["no serial order has this error"] : [];
   const told = [...rulesBroken, ...others, ...unexpected].join("; ");

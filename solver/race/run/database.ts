@@ -16,17 +16,56 @@ export function inDatabase<Result>(
   host: string,
   work: (place: DatabaseAddress) => Promise<Result>,
 ): Promise<Result> {
+  const database = nextName();
+  return exclusively(host, async (admin) => {
+    await copyDatabase(admin, "template0", database);
+    try {
+      return await work({ host, database });
+    } finally {
+      await admin.query(`drop database if exists ${database} with (force)`);
+      await admin.query(`drop database if exists ${database}_start`);
+    }
+  });
+}
+
+/** Creates a database that is not dropped, so that connections to it can outlast a race. */
+export async function createKeptDatabase(host: string): Promise<DatabaseAddress> {
+  const database = nextName();
+  await asAdmin(host, (admin) => copyDatabase(admin, "template0", database));
+  return { host, database };
+}
+
+/** Runs `work` as `inDatabase` does, in a kept database whose schemas are dropped before and after. */
+export function inKeptDatabase<Result>(
+  place: DatabaseAddress,
+  work: () => Promise<Result>,
+): Promise<Result> {
+  return exclusively(place.host, async () => {
+    await dropSchemas(place);
+    try {
+      return await work();
+    } finally {
+      await dropSchemas(place);
+    }
+  });
+}
+
+function nextName(): string {
   made += 1;
-  const database = `yichus_race_${made}`;
+  return `yichus_race_${made}`;
+}
+
+/** Runs `work` after the earlier races on a server, and restores the roles and settings. */
+function exclusively<Result>(
+  host: string,
+  work: (admin: pg.Client) => Promise<Result>,
+): Promise<Result> {
   const run = () =>
     asAdmin(host, async (admin) => {
       const cluster = await readCluster(admin);
-      await copyDatabase(admin, "template0", database);
       try {
-        return await work({ host, database });
+        return await work(admin);
       } finally {
-        await admin.query(`drop database if exists ${database} with (force)`);
-        await admin.query(`drop database if exists ${database}_start`);
         await restoreCluster(admin, cluster);
       }
     });
@@ -36,6 +75,19 @@ export function inDatabase<Result>(
     result.catch(() => undefined),
   );
   return result;
+}
+
+async function dropSchemas(place: DatabaseAddress): Promise<void> {
+  const client = await connect(place);
+  try {
+    const { rows } = await client.query<{ name: string }>(`select quote_ident(nspname) as name
+      from pg_namespace where nspname not like 'pg\\_%' and nspname <> 'information_schema'`);
+    const drops = rows.map(({ name }) => `drop schema ${name} cascade;`);
+    await client.query(`${drops.join("")} create schema public authorization pg_database_owner;
+      grant usage on schema public to public`);
+  } finally {
+    await client.end();
+  }
 }
 
 /** A copy of a database, with the roles and settings at that time. */

@@ -1,0 +1,157 @@
+import { readFileSync } from "node:fs";
+import { command, type Flags } from "@receipts/command-line/table.ts";
+import { whyNot } from "@receipts/disk/why.ts";
+import { countMax, format, result } from "./command-line.ts";
+import { runsMaxDefault } from "./race/limits.ts";
+import type { Level, RaceWorld } from "./race/race-task.ts";
+
+const levels: Readonly<Record<string, readonly Level[]>> = {
+  "read-committed": ["read committed"],
+  "repeatable-read": ["repeatable read"],
+  serializable: ["serializable"],
+  all: ["read committed", "repeatable read", "serializable"],
+};
+
+/** The line width when the output is not a terminal. */
+const widthDefault = 100;
+
+const applicationFlags = {
+  setup: {
+    takes: "command",
+    about: "shell command that creates the application's tables and rows",
+  },
+  serve: { takes: "command", about: "shell command that starts the application on the port $PORT" },
+  call: {
+    takes: "call",
+    about: "a concurrent call: 'NAME: METHOD /path [BODY]' or 'NAME: $ COMMAND'",
+    many: "repeated",
+  },
+  header: {
+    takes: "header",
+    about: "'Header: value' for all requests, or 'NAME: Header: value' for one",
+    many: "repeated",
+  },
+  rule: {
+    takes: "sql",
+    about: "a query that must return true after every interleaving",
+    many: "repeated",
+  },
+  restart: { about: "start the application again for every interleaving, to clear its memory" },
+  noSandbox: {
+    about: "run the application without bubblewrap; it can then reach your real database",
+  },
+} as const satisfies Flags;
+
+export const race = command({
+  name: "race",
+  about:
+    "run every interleaving of SQL transactions, or of an application's requests, on a temporary PostgreSQL server",
+  notes: `
+The file is plain SQL, which psql can also run. Marker comments divide it into sections:
+
+  -- race: selling the last ticket
+  -- setup
+  create table products (id int primary key, stock int not null);
+  insert into products values (1, 1);
+  -- transaction ana
+  begin;
+  select stock from products where id = 1;
+  update products set stock = /*stock*/1 - 1 where id = 1 and /*stock*/1 > 0;
+  commit;
+  -- transaction ben, retries 1
+  …
+  -- rule: stock is never negative
+  select stock >= 0 from products;
+
+/*stock*/1 is replaced by the value of the column stock that this transaction read earlier; the 1 is a
+placeholder. In a rule, /*ana.stock*/1 is the value that ana read. A rule is broken if any row is false.
+Without a rule, an interleaving fails if no serial order has its outcome or its errors; a serialization
+failure is reported as needing a retry. The setup may be the output of pg_dump.
+
+To race an unchanged application in any language (experimental), give its commands and calls as options, or
+in a .json settings file. yichus starts one copy of the application for each call, with DATABASE_URL and the
+PG* variables set to a proxy that schedules its statements. Without a rule, the tables and the HTTP statuses
+must match a serial order. Everything runs inside bubblewrap, where no other database is reachable.
+
+yichus starts a temporary server and connects to no other. PostgreSQL 15 or newer must be installed; set
+POSTGRES_BINDIR to choose an installation.
+
+Examples:
+  yichus race last-ticket.sql
+  yichus race last-ticket.sql --level all --result race.json
+  yichus race last-ticket.sql --level all --expect race.json
+  yichus race --setup 'python manage.py migrate' --serve 'gunicorn shop.wsgi -b 127.0.0.1:$PORT' \\
+    --call 'ana: POST /buy' --call 'ben: POST /buy' --rule 'select count(*) <= 1 from orders'
+
+Exit codes: 0 no interleaving breaks a rule, or the counts match --expect; 1 an interleaving breaks a rule,
+--strict finds a database error, the counts differ from --expect, or the race is undecided; 2 could not run,
+and no result was written.`,
+  operands: {
+    file: {
+      about:
+        "SQL file with the setup, transactions and rules, or a .json file with an application's settings",
+      reads: true,
+      isOptional: true,
+    },
+  },
+  flags: {
+    level: {
+      takes: "level",
+      about: "isolation level of the transactions",
+      choices: Object.keys(levels),
+      otherwise: "read-committed",
+    },
+    ...result,
+    report: {
+      takes: "file",
+      about: "write a self-contained HTML page that replays the interleavings",
+      writes: true,
+    },
+    expect: {
+      takes: "file",
+      about: "an earlier result whose counts must match",
+      reads: true,
+    },
+    strict: { about: "also fail when a transaction ends in a database error, such as a deadlock" },
+    runs: {
+      takes: "n",
+      about: "run at most this many interleavings per isolation level",
+      whole: [1, countMax],
+      otherwise: runsMaxDefault,
+    },
+    first: {
+      about: "stop at the first interleaving that breaks a rule, without counting the others",
+    },
+    logs: {
+      takes: "tables",
+      about:
+        "comma-separated tables in which the order, serial ids and times of inserted rows do not matter",
+    },
+    ...applicationFlags,
+    ...format,
+  },
+  run: async ({ file, level, ...options }, { out, error, write, progress }) => {
+    const { raceTask } = await import("./race/race-task.ts");
+    const { stdout } = process;
+    return raceTask(
+      file,
+      { ...options, levels: levels[level] ?? [] },
+      {
+        read: readOctets,
+        write,
+        out,
+        error,
+        progress,
+        width: stdout.isTTY ? stdout.columns : widthDefault,
+      },
+    );
+  },
+});
+
+const readOctets: RaceWorld["read"] = (path) => {
+  try {
+    return { ok: true, octets: readFileSync(path) };
+  } catch (error) {
+    return { ok: false, why: whyNot(error) };
+  }
+};

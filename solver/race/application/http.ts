@@ -1,0 +1,67 @@
+import { once } from "node:events";
+import { request } from "node:http";
+import { type AddressInfo, connect, createServer } from "node:net";
+import type { RequestSettings } from "./parse-call.ts";
+
+/** A loopback address and a port. */
+export type Address = { readonly host: string; readonly port: number };
+
+/** `status` is `undefined` if the connection broke before the response was complete. */
+export type Response = { readonly status: number | undefined; readonly excerpt: string };
+
+const excerptCharactersMax = 300;
+
+export async function freePort(): Promise<number> {
+  const server = createServer();
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  const { port } = server.address() as AddressInfo;
+  await once(server.close(), "close");
+  return port;
+}
+
+/** Returns the loopback address on which a port accepts connections. `localhost` may mean either. */
+export async function findListener(port: number): Promise<Address | undefined> {
+  for (const host of ["127.0.0.1", "::1"]) {
+    const socket = connect(port, host);
+    const isOpen = await once(socket, "connect").then(
+      () => true,
+      () => false,
+    );
+    socket.destroy();
+    if (isOpen) return { host, port };
+  }
+  return undefined;
+}
+
+/** Sends a request on a new connection, and reads the whole response. It follows no redirect. */
+export function send(
+  address: Address,
+  { method, path, headers, body }: RequestSettings,
+): Promise<Response> {
+  const type = /^\s*[[{]/.test(body) ? "application/json" : "application/x-www-form-urlencoded";
+  const all = {
+    // The port differs between runs, and must not reach the database through a URL that the application builds.
+    host: "localhost",
+    ...(body === ""
+      ? {}
+      : { "content-type": type, "content-length": String(Buffer.byteLength(body)) }),
+    ...Object.fromEntries(headers),
+  };
+  return new Promise((resolve) => {
+    const broken = (error: Error) => resolve({ status: undefined, excerpt: error.message });
+    const sent = request({ ...address, method, path, headers: all, agent: false }, (response) => {
+      let text = "";
+      response.setEncoding("utf8").on("error", broken);
+      response.on("data", (more: string) => {
+        if (text.length < excerptCharactersMax) text += more.replace(/\s+/g, " ");
+      });
+      response.on("end", () =>
+        resolve({
+          status: response.statusCode,
+          excerpt: text.slice(0, excerptCharactersMax).trim(),
+        }),
+      );
+    });
+    sent.on("error", broken).end(body);
+  });
+}

@@ -1,0 +1,144 @@
+import { type ChildProcess, spawn } from "node:child_process";
+import { once } from "node:events";
+import { readdirSync, readFileSync } from "node:fs";
+import { setTimeout as sleep } from "node:timers/promises";
+
+/** A shell command in a process group of its own. */
+export type Started = {
+  /** Resolves when the shell has exited: with 0, or a text such as `exit code 1`. */
+  readonly exited: Promise<0 | string>;
+  readonly hasExited: () => boolean;
+  /** Returns the end of its standard output and error, indented. */
+  readonly output: () => string;
+  /** Returns whether a thread in its session can run. Always false without `/proc`. */
+  readonly isComputing: () => boolean;
+  /** Ends the whole group. */
+  readonly stop: () => Promise<void>;
+};
+
+export type Processes = {
+  readonly start: (command: string, env: NodeJS.ProcessEnv) => Started;
+  readonly stopAll: () => Promise<void>;
+};
+
+/** Reads lists of process groups, and kills the last one when its input closes, however this process ends. */
+const guard =
+  'while read -r line; do groups=$line; done; [ -z "$groups" ] || kill -s KILL -- $groups';
+
+const outputCharactersMax = 2000;
+
+/** How long a process group has to exit after SIGTERM. */
+const stopMsMax = 1000;
+
+/** Returns a starter of commands in a directory. None of them outlives this process. */
+export function makeProcesses(directory: string): Processes {
+  const groups = new Set<number>();
+  const guarding = spawn("/bin/sh", ["-c", guard], {
+    detached: true,
+    stdio: ["pipe", "ignore", "ignore"],
+  });
+  guarding.stdin.on("error", () => undefined);
+  const report = () => {
+    // The number of a group that has ended may be given to another.
+    for (const group of groups) if (!signal(group, 0)) groups.delete(group);
+    guarding.stdin.write(`${[...groups].map((group) => `-${group}`).join(" ")}\n`);
+  };
+  const stop = async (group: number) => {
+    if (!groups.has(group)) return;
+    const deadline = performance.now() + stopMsMax;
+    signal(group, "SIGTERM");
+    while (signal(group, 0) && performance.now() < deadline) await sleep(5);
+    signal(group, "SIGKILL");
+    groups.delete(group);
+    report();
+  };
+  return {
+    start: (command, env) => {
+      const child = spawn("/bin/sh", ["-c", command], {
+        cwd: directory,
+        env,
+        detached: true,
+        stdio: ["ignore", "pipe", "pipe"],
+      });
+      const { pid } = child;
+      if (pid !== undefined) groups.add(pid);
+      report();
+      child.once("exit", report);
+      return {
+        ...watch(child),
+        isComputing: () => pid !== undefined && isComputing(pid),
+        stop: async () => (pid === undefined ? undefined : stop(pid)),
+      };
+    },
+    stopAll: async () => {
+      await Promise.all([...groups].map(stop));
+      guarding.stdin.end();
+    },
+  };
+}
+
+function watch(child: ChildProcess): Pick<Started, "exited" | "hasExited" | "output"> {
+  let output = "";
+  let hasExited = false;
+  for (const stream of [child.stdout, child.stderr]) {
+    stream?.setEncoding("utf8").on("data", (text: string) => {
+      output = `${output}${text}`.slice(-outputCharactersMax);
+    });
+  }
+  const closed = once(child, "close").catch(() => undefined);
+  const exited = once(child, "exit").then(
+    async ([code, name]) => {
+      hasExited = true;
+      if (code === 0) return 0;
+      // The last output may follow. A process in the background can keep the pipes open.
+      await Promise.race([closed, sleep(100)]);
+      return code === null ? `signal ${name}` : `exit code ${code}`;
+    },
+    (error: unknown) => {
+      [hasExited, output] = [true, String(error)];
+      return "exit code 127";
+    },
+  );
+  return {
+    exited,
+    hasExited: () => hasExited,
+    output: () => output.trimEnd().replace(/^(?=.)/gm, "  "),
+  };
+}
+
+function signal(group: number, name: NodeJS.Signals | 0): boolean {
+  try {
+    return process.kill(-group, name);
+  } catch {
+    return false;
+  }
+}
+
+/** The states R and D are those of a thread that runs or waits for a disk. See proc_pid_stat(5). */
+function isComputing(session: number): boolean {
+  return numbersIn("/proc")
+    .filter((pid) => statOf(`/proc/${pid}`)[3] === String(session))
+    .some((pid) =>
+      numbersIn(`/proc/${pid}/task`).some((task) =>
+        /^[RD]$/.test(statOf(`/proc/${pid}/task/${task}`)[0] ?? ""),
+      ),
+    );
+}
+
+function numbersIn(folder: string): readonly string[] {
+  try {
+    return readdirSync(folder).filter((name) => /^\d+$/.test(name));
+  } catch {
+    return [];
+  }
+}
+
+/** Returns the fields after the command's name, or none if the process has exited. */
+function statOf(folder: string): readonly string[] {
+  try {
+    const text = readFileSync(`${folder}/stat`, "utf8");
+    return text.slice(text.lastIndexOf(")") + 2).split(" ");
+  } catch {
+    return [];
+  }
+}

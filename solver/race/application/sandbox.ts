@@ -1,0 +1,88 @@
+import { spawn, spawnSync } from "node:child_process";
+import { once } from "node:events";
+import { constants, networkInterfaces } from "node:os";
+import { RaceProblem } from "../problem.ts";
+import { hostSockets } from "./host-sockets.ts";
+
+/** Set for the copy of this program that runs inside the sandbox. */
+export const sandboxVariable = "YICHUS_RACE_SANDBOX";
+
+/** A private file system in the sandbox, which vanishes with it. */
+export const sandboxTemporary = "/dev/shm";
+
+/**
+ * The file system stays as it is, since applications write to it. There is no `--unshare-user`: under root it would
+ * leave no other user for PostgreSQL to run as.
+ */
+const isolation = [
+  ...["--dev-bind", "/", "/", "--dev", "/dev", "--chmod", "1777", sandboxTemporary],
+  ...["--unshare-net", "--unshare-ipc", "--die-with-parent"],
+];
+
+/** A PID namespace also ends the processes that have left their group. Some containers forbid mounting `/proc`. */
+const variants = [[...isolation, "--unshare-pid", "--proc", "/proc"], isolation];
+
+/** A socket can vanish between the listing and the mount. */
+const attemptsMax = 3;
+
+/** Returns whether this process is the copy inside the sandbox. */
+export function isSandboxed(): boolean {
+  if (process.env[sandboxVariable] === undefined) return false;
+  return Object.values(networkInterfaces())
+    .flat()
+    .every((address) => address?.internal);
+}
+
+/** Returns a sentence for errors that the sandbox may have caused. */
+export function unreachableHint(): string {
+  return isSandboxed() ? " In the sandbox, no other server or network is reachable." : "";
+}
+
+/**
+ * Runs this command line again in a network namespace with the machine's Unix sockets hidden, and returns its exit
+ * code. Throws if bubblewrap does not work.
+ */
+export async function rerunInSandbox(): Promise<number> {
+  const probes = variants.map((variant) => ({ variant, why: whyNot(variant) }));
+  const { variant } = probes.find(({ why }) => why === undefined) ?? {};
+  if (variant === undefined) throw noSandbox(probes.at(-1)?.why);
+  for (let attempt = 1; attempt <= attemptsMax; attempt += 1) {
+    const status = await runInside(variant);
+    if (status !== undefined) return status;
+  }
+  throw noSandbox("bwrap could not hide this machine's sockets");
+}
+
+function whyNot(variant: readonly string[]): string | undefined {
+  if (process.platform !== "linux") return "it needs Linux";
+  const { status, stderr, error } = spawnSync("bwrap", [...variant, "/bin/sh", "-c", ":"], {
+    encoding: "utf8",
+  });
+  if (error !== undefined) return "bwrap is not installed";
+  return status === 0 ? undefined : stderr.trim().split("\n")[0];
+}
+
+function noSandbox(why: string | undefined): RaceProblem {
+  return new RaceProblem(
+    `Cannot isolate the application with bubblewrap (${why}), so no command was run. Without it, an application that ignores DATABASE_URL migrates and changes its usual database. Install bubblewrap, or check that the application reads DATABASE_URL and pass --no-sandbox.`,
+  );
+}
+
+/** Returns `undefined` if bubblewrap failed before it started the command. */
+async function runInside(variant: readonly string[]): Promise<number | undefined> {
+  const masks = hostSockets().flatMap((path) => ["--ro-bind", "/dev/null", path]);
+  // The shell reports on descriptor 3 that the sandbox is set up, and takes standard error from descriptor 4.
+  const enter = ["/bin/sh", "-c", 'echo >&3; exec "$@" 2>&4 3>&- 4>&-', "sh"];
+  const command = [process.execPath, ...process.execArgv, ...process.argv.slice(1)];
+  const child = spawn("bwrap", [...variant, ...masks, ...enter, ...command], {
+    env: { ...process.env, [sandboxVariable]: "1" },
+    stdio: ["ignore", "inherit", "ignore", "pipe", 2],
+  });
+  let hasStarted = false;
+  child.stdio[3]?.on("data", () => {
+    hasStarted = true;
+  });
+  const [code, signal] = (await once(child, "close")) as [number | null, NodeJS.Signals];
+  if (code === null) return 128 + constants.signals[signal];
+  return hasStarted ? code : undefined;
+}

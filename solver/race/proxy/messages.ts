@@ -1,0 +1,82 @@
+import { BufferReader } from "pg-protocol/dist/buffer-reader.js";
+
+// The message formats are in the PostgreSQL manual, under "Frontend/Backend Protocol". pg-protocol writes a
+// client's messages and reads the fields. Its parser drops the bytes, which a proxy has to pass on unchanged.
+
+/** The size of a type letter and a length. */
+const headerSize = 5;
+
+/** Returns the letter that identifies a message. */
+export function typeOf(message: Buffer): string {
+  return String.fromCharCode(message[0] ?? 0);
+}
+
+/** Returns a reader at the start of a message's body. */
+export function bodyOf(message: Buffer): BufferReader {
+  const reader = new BufferReader();
+  reader.setBuffer(headerSize, message);
+  return reader;
+}
+
+/** Reads a 16-bit count, and that many items. */
+export function listOf<Item>(body: BufferReader, read: () => Item): readonly Item[] {
+  return Array.from({ length: body.int16() & 0xffff }, read);
+}
+
+/** Reads the values of a Bind or a DataRow. */
+export function valuesOf(body: BufferReader): readonly (Buffer | null)[] {
+  return listOf(body, () => {
+    const length = body.int32();
+    return length < 0 ? null : body.bytes(length);
+  });
+}
+
+/** Returns a function that takes the chunks of a stream, and returns the messages that each one completes. */
+export function makeSplitter(): (chunk: Buffer) => readonly Buffer[] {
+  let chunks: Buffer[] = [];
+  let missing = headerSize;
+  return (chunk) => {
+    chunks.push(chunk);
+    missing -= chunk.length;
+    if (missing > 0) return [];
+    let rest = chunks.length === 1 ? chunk : Buffer.concat(chunks);
+    const messages: Buffer[] = [];
+    for (;;) {
+      const size =
+        rest.length < headerSize ? headerSize : Math.max(headerSize, rest.readInt32BE(1) + 1);
+      missing = size - rest.length;
+      if (missing > 0) break;
+      messages.push(rest.subarray(0, size));
+      rest = rest.subarray(size);
+    }
+    chunks = rest.length === 0 ? [] : [rest];
+    return messages;
+  };
+}
+
+export function readyForQuery(status: string): Buffer {
+  return messageOf("Z", status);
+}
+
+export function errorResponse(severity: "ERROR" | "FATAL", code: string, text: string): Buffer {
+  return messageOf("E", `S${severity}\0V${severity}\0C${code}\0M${text}\0\0`);
+}
+
+/** AuthenticationCleartextPassword, which every driver supports. */
+export const passwordRequest = messageOf("R", "\0\0\0\x03");
+
+/** Returns the fields of an ErrorResponse by their letters. */
+export function errorFieldsOf(message: Buffer): ReadonlyMap<string, string> {
+  const fields = message.toString("utf8", headerSize).split("\0");
+  return new Map(fields.map((field) => [field.slice(0, 1), field.slice(1)]));
+}
+
+export function isError(message: Buffer): boolean {
+  return typeOf(message) === "E";
+}
+
+function messageOf(type: string, body: string): Buffer {
+  const message = Buffer.from(`${type}\0\0\0\0${body}`);
+  message.writeInt32BE(message.length - 1, 1);
+  return message;
+}

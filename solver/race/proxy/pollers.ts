@@ -1,0 +1,43 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import { shapeOf } from "../explore/varying.ts";
+import { Undecided } from "../problem.ts";
+import { hazardsIn } from "../run/hazards.ts";
+import type { Schema } from "../run/schema.ts";
+import { bareText, kindOf } from "../run/sql-text.ts";
+import { outsideCalls } from "./between-orders.ts";
+import type { Switchboard } from "./switchboard.ts";
+
+/** Watches the idle application for some time, and returns the texts of its visible statements. */
+export async function watchIdle(board: Switchboard, ms: number): Promise<readonly string[]> {
+  const texts = new Set<string>();
+  await outsideCalls(
+    board,
+    () => sleep(ms),
+    (text) => void texts.add(text),
+  );
+  return [...texts];
+}
+
+/** Lets the queries of pollers pass without a turn. Throws `Undecided` if one of them may write or lock. */
+export function admitPollers(board: Switchboard, texts: readonly string[], { code }: Schema): void {
+  const isReading = (text: string) => {
+    const bare = bareText(text);
+    const calls = [...text.toLowerCase().matchAll(/([\w$]+)"?\s*\(/g)];
+    return (
+      kindOf(text) === "query" &&
+      !/\b(?:insert|update|delete|merge|into)\b/.test(bare) &&
+      !hazardsIn(bare, code.functions).has("row locks") &&
+      !calls.some(([, name = ""]) => code.functions.has(name))
+    );
+  };
+  const [writing] = texts
+    .filter((text) => !isReading(text))
+    .map(shapeOf)
+    .sort();
+  if (writing !== undefined) {
+    throw new Undecided(
+      `the application writes or locks while no call is running; turn its job runners and pollers off: ${writing}`,
+    );
+  }
+  for (const text of texts) board.polled.add(shapeOf(text));
+}

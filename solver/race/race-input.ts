@@ -1,0 +1,104 @@
+import { createHash } from "node:crypto";
+import { dirname } from "node:path";
+import { decodeRace, type Race } from "@receipts/formats/solver/race.ts";
+import {
+  type ApplicationFlags,
+  type Settings,
+  settingsFromFile,
+  settingsFromFlags,
+} from "./application/settings.ts";
+import { decodeText } from "./file/decode.ts";
+import { parseRaceFile } from "./file/parse-file.ts";
+import type { RaceFile } from "./file/race-file.ts";
+import { RaceProblem } from "./problem.ts";
+
+/** The files and the error stream that reading the input needs. */
+export type InputWorld = {
+  /** `why` continues "cannot be read: ". */
+  readonly read: (
+    path: string,
+  ) =>
+    | { readonly ok: true; readonly octets: Uint8Array }
+    | { readonly ok: false; readonly why: string };
+  readonly error: (text: string) => void;
+};
+
+export type InputFlags = ApplicationFlags & {
+  readonly restart: boolean;
+  readonly noSandbox: boolean;
+};
+
+/** The transactions of a SQL file, or an application with the directory of its commands. */
+export type RaceInput = Pick<Race, "source"> &
+  ({ readonly file: RaceFile } | { readonly settings: Settings; readonly directory: string });
+
+/** Reads a SQL file, a settings file or the flags of an application. Throws a `RaceProblem` with the location. */
+export function readInput(
+  path: string | undefined,
+  flags: InputFlags,
+  world: InputWorld,
+): RaceInput {
+  const given = (["setup", "serve", "call", "header", "rule"] as const).find((name) => {
+    const value = flags[name];
+    return typeof value === "string" || (value !== undefined && value.length > 0);
+  });
+  if (path === undefined) {
+    if (given === undefined) throw new RaceProblem(nothingToRace);
+    const settings = settingsFromFlags(flags);
+    const source = { path: "command line", sha256: digestOf(JSON.stringify(settings)) };
+    return { source, settings, directory: "." };
+  }
+  if (given !== undefined) {
+    throw new RaceProblem(
+      `--${given} cannot be combined with the file ${path}. Put it into the file, or quote its value if the file name is a part of it.`,
+    );
+  }
+  const { text, sha256 } = readText(path, world);
+  const source = { path: path.replaceAll("\\", "/"), sha256 };
+  if (/\.json$/i.test(path))
+    return { source, settings: settingsFromFile(path, text), directory: dirname(path) };
+  if (flags.restart || flags.noSandbox) {
+    throw new RaceProblem(
+      `${flags.restart ? "--restart" : "--no-sandbox"} applies to an application, and ${path} is a SQL file.`,
+    );
+  }
+  return { source, file: readSql(path, text, world) };
+}
+
+const nothingToRace =
+  "yichus race: missing argument <file>: give a SQL file, a settings file or two --call options. Run `yichus race --help` for usage.";
+
+/** Reads the result that `--expect` names. */
+export function readEarlierRace(path: string, world: InputWorld): Race {
+  const { text } = readText(path, world);
+  try {
+    return decodeRace(text);
+  } catch {
+    throw new RaceProblem(`${path}: not a yichus race result.`);
+  }
+}
+
+function readSql(path: string, text: string, { error }: InputWorld): RaceFile {
+  const parsed = parseRaceFile(text);
+  if (!parsed.ok) {
+    throw new RaceProblem(
+      parsed.problems.map(({ line, message }) => `${path}:${line}: ${message}.`).join("\n"),
+    );
+  }
+  for (const { line, message } of parsed.warnings) error(`${path}:${line}: warning: ${message}.\n`);
+  return parsed.file;
+}
+
+function readText(
+  path: string,
+  { read }: InputWorld,
+): { readonly text: string; readonly sha256: string } {
+  const found = read(path);
+  const decoded = found.ok ? decodeText(found.octets) : found;
+  if (!decoded.ok) throw new RaceProblem(`${path}: cannot be read: ${decoded.why}.`);
+  return { text: decoded.text, sha256: digestOf(found.ok ? found.octets : "") };
+}
+
+function digestOf(data: string | Uint8Array): string {
+  return createHash("sha256").update(data).digest("hex");
+}
