@@ -1,3 +1,4 @@
+import { spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
@@ -6,6 +7,7 @@ import type { Race } from "@receipts/formats/solver/race.ts";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
 import { objectionsInBothColours } from "../../scripts/pages/axe.ts";
+import { inRoot } from "../../scripts/paths.ts";
 import { racePage } from "../../solver/race/page/race-page.ts";
 import { decided, results, ruleName } from "../../solver/race/page/results.testing.ts";
 import { forShortVisits, openBrowser } from "./support/browser.ts";
@@ -61,6 +63,23 @@ test.for([
   await open(results[name]);
   expect(await page.locator(".levels label:has(:checked)").textContent()).toBe(level);
   expect((await part("says"))?.trim()).toBe(says);
+});
+
+test("yichus race --report writes a page that plays the failure, and still exits with code 1", async () => {
+  const race = inRoot("content", "demos", "race", "last-ticket.sql");
+  const args = [inRoot("solver", "yichus.mjs"), "race", race, "--report", "report.html"];
+  rmSync(file, { force: true });
+  const ran = spawnSync(process.execPath, args, { cwd: folder, encoding: "utf8" });
+  expect(ran).toMatchObject({ status: 1, stderr: "" });
+  await page.goto(file.href);
+  expect(await part("fact")).toBe("BROKEN in 22 of 24 interleavings");
+  expect(await part("says")).toBe(`This interleaving fails. Violated: ${ruleName}.`);
+  for (const does of ["again", "next", "next"]) await press(does);
+  expect(await page.locator(".box:not(.ghost)").allTextContents()).toEqual([
+    "ana: reads products: 1",
+    "ben: reads products: 1",
+  ]);
+  expect(await part("says")).toMatch(/^Too late/);
 });
 
 test("with --strict, a database error is the failure that the page opens on", async () => {
