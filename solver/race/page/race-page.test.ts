@@ -35,3 +35,8 @@ test("the bytes of a page do not depend on the order of a result's keys", () => 
   const { schema, ...rest } = results.broken;
   expect(racePage({ ...rest, schema })).toBe(racePage(results.broken));
 });
+
+test("a race without a title is named after its calls", () => {
+  const page = racePage({ ...results.broken, title: "" });
+  expect(page).toContain("<title>Failed: the race between ana and ben</title>");
+});

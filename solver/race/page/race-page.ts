@@ -17,7 +17,7 @@ export function racePage(result: Race, isStrict = false): string {
   const race: Race = JSON.parse(encodeRace(result));
   const report = reportOf(race, isStrict);
   const [script, style] = [player.script.join("\n"), player.style.join("\n")];
-  const title = escaped(race.title === "" ? race.source.path : race.title);
+  const title = escaped(race.title || `the race between ${race.transactions.join(" and ")}`);
   const kind = kindOf(report);
   return `<!doctype html>
 <html lang="en">
