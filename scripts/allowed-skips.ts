@@ -50,6 +50,12 @@ export const allowedSkips: readonly AllowedSkip[] = [
     when: ({ hasProgram, hasSysAdmin }) => hasProgram("bwrap") && !hasSysAdmin,
   },
   {
+    file: "solver/race/application/sandbox.test.ts",
+    title: /^in bubblewrap, /,
+    reason: "Ubuntu 24.04 and most containers do not let unprivileged processes create a sandbox.",
+    when: ({ hasProgram, hasSysAdmin }) => hasProgram("bwrap") && !hasSysAdmin,
+  },
+  {
     file: "ledger/commands/folder-lock.test.ts",
     title: /^two containers on one volume: /,
     reason: "Creating a PID namespace needs CAP_SYS_ADMIN.",

@@ -111,6 +111,7 @@ const ja: typeof en = {
     "interleaving scenario": "インターリービングのシナリオ",
     schedule: "実行順序",
     "race file": "競合テストのSQLファイル",
+    "race settings": "競合テストの設定ファイル",
     "events decoder": "イベントの読み取り",
     "Splitwise import": "Splitwise からの取り込み",
     "typed amount": "入力された金額",

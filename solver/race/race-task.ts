@@ -59,7 +59,7 @@ export async function raceTask(
     if ("settings" in input && !isSandboxed()) {
       if (!mayStart())
         throw new RaceProblem("This process is not allowed to start an application.");
-      if (!options.noSandbox) return await rerunInSandbox();
+      if (!options.noSandbox) return await rerunInSandbox(input.directory);
       world.error(unsandboxed);
     }
     return await conclude(await race(input, options, world), earlier, options, world);

@@ -1,6 +1,9 @@
+import { validateHeaderValue } from "node:http";
+import { settingsFromFile } from "../../solver/race/application/settings.ts";
 import { fillMarks } from "../../solver/race/file/marks.ts";
 import { parseRaceFile } from "../../solver/race/file/parse-file.ts";
 import { isStatement, readScript } from "../../solver/race/file/statements.ts";
+import { RaceProblem } from "../../solver/race/problem.ts";
 import { nearly } from "./mutate.ts";
 import { must, type Subject, type Verdict } from "./subject.ts";
 import { textOf } from "./texts.ts";
@@ -44,6 +47,26 @@ function judge(text: string): Verdict {
   return "taken";
 }
 
+const settings = `{"title": "t", "setup": "./migrate", "serve": "./serve", "headers": {"Cookie": "a=1"},
+"calls": {"ana": "POST /buy?n=1 a=1", "ben": {"request": "GET /é", "headers": {"X": "y"}, "body": [1]}, "cy": "$ ./buy"},
+"rules": {"sold once": "select count(*) <= 1 from orders;"}, "logs": ["audit"], "restart": true}`;
+
+function judgeSettings(text: string): Verdict {
+  try {
+    for (const call of settingsFromFile("shop.json", text).calls) {
+      if ("command" in call) continue;
+      must(/^\/[!-~]*$/.test(call.path), `a path that cannot be sent: ${call.path}`);
+      for (const [name, value] of call.headers) validateHeaderValue(name, value);
+    }
+    return "taken";
+  } catch (error) {
+    if (!(error instanceof RaceProblem)) throw error;
+    must(error.message.startsWith("shop.json:"), `no location: ${error.message}`);
+    return "refused";
+  }
+}
+
 export const raceSubjects: readonly Subject[] = [
   { name: "race file", inputs: nearly([...demos, withDump]), fewRuns: 200, judge },
+  { name: "race settings", inputs: nearly([settings]), fewRuns: 200, judge: judgeSettings },
 ];

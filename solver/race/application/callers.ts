@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from "node:timers/promises";
 import type { Read } from "../file/program.ts";
-import { computingMsMax } from "../limits.ts";
+import { computingMsMax, idleMsMax } from "../limits.ts";
 import { CallFailure, RaceProblem } from "../problem.ts";
 import type { Work, WorkContext } from "../proxy/proxied-call.ts";
 import { type Address, findListener, freePort, send } from "./http.ts";
@@ -20,6 +20,9 @@ export type ApplicationCall = Work & {
 
 /** How the processes of one call are started. */
 export type Launcher = { readonly processes: Processes; readonly env: NodeJS.ProcessEnv };
+
+/** How long a server may sleep before it listens. */
+const sleepingMsMax = 2 * idleMsMax;
 
 export function commandCall(
   name: string,
@@ -100,8 +103,12 @@ function failureOf(message: string, { lastError }: WorkContext): CallFailure {
 }
 
 async function untilListening(server: Started, port: number): Promise<Address> {
-  const deadline = performance.now() + computingMsMax;
-  while (performance.now() < deadline) {
+  const began = performance.now();
+  for (
+    let [now, active] = [began, began];
+    now - began < computingMsMax && now - active < sleepingMsMax;
+    now = performance.now()
+  ) {
     if (server.hasExited()) {
       const end = (await server.exited) || "exit code 0";
       throw new RaceProblem(
@@ -110,10 +117,11 @@ async function untilListening(server: Started, port: number): Promise<Address> {
     }
     const address = await findListener(port);
     if (address !== undefined) return address;
-    await sleep(20);
+    if (process.platform !== "linux" || server.isComputing()) active = now;
+    await sleep(25);
   }
   throw new RaceProblem(
-    `The server did not listen on $PORT within ${computingMsMax / 1000} s. Pass $PORT to it, in single quotes so that your shell does not expand it.${outputOf(server)}`,
+    `The server runs but does not listen on $PORT. Pass $PORT to it, in single quotes so that your shell does not expand it.${unreachableHint()}${outputOf(server)}`,
   );
 }
 

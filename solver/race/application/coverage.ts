@@ -1,7 +1,8 @@
 import { changesOf } from "../explore/changes.ts";
 import { columnKey, type Varying } from "../explore/varying.ts";
 import type { Judge } from "../race-level.ts";
-import type { RanOrder } from "../run/run-order.ts";
+import { statusesNote } from "../report/notes.ts";
+import type { RanOrder, TakenTurn } from "../run/run-order.ts";
 import type { Schema } from "../run/schema.ts";
 import type { Ended } from "../run/side.ts";
 import { type ApplicationCall, statusOf } from "./callers.ts";
@@ -11,6 +12,8 @@ export type Coverage = {
   readonly watched: (judge: Judge) => Judge;
   /** Returns why a pass would mean nothing. */
   readonly emptiness: () => string | undefined;
+  /** Returns whether an order has run to its end. */
+  readonly hasRun: () => boolean;
   /** Lists the statuses of each call. */
   readonly note: () => string;
 };
@@ -24,16 +27,13 @@ export function watchCoverage(calls: readonly ApplicationCall[]): Coverage {
       if (end !== undefined) ends[who]?.add(wordsOf(end));
       if (end?.ok === true && statusOf(end.returned) < 400) succeeded.add(who);
     }
-    hasWritten ||= turns.some(({ seen }) => {
-      const { before = [], after = [] } = seen?.committed ?? {};
-      return after.some((rows, at) => Object.values(changesOf(before[at], rows)).flat().length > 0);
-    });
+    hasWritten ||= turns.some(writes);
   };
   const note = () => {
     const lists = calls.map(
       ({ name }, who) => `${name}: ${[...(ends[who] ?? [])].sort().join(", ")}`,
     );
-    return `The calls ended with ${lists.join("; ")}.`;
+    return `${statusesNote} ${lists.join("; ")}.`;
   };
   return {
     watched: (judge) => (ran) => {
@@ -48,6 +48,7 @@ export function watchCoverage(calls: readonly ApplicationCall[]): Coverage {
       if (hasWritten) return undefined;
       return `No call changes a table in any interleaving, so nothing was tested. Check that the requests are authenticated and valid. ${note()}`;
     },
+    hasRun: () => ends.some(({ size }) => size > 0),
     note,
   };
 }
@@ -67,6 +68,19 @@ export function maskedColumnsNote(
   return [
     `These columns differ between runs, and were not compared with serial orders: ${names.join(", ")}.`,
   ];
+}
+
+/** A command tag shows a write that changes no value, and the rows show one that a function makes. */
+function writes({ answers, seen }: TakenTurn): boolean {
+  const tag = /^(?:INSERT \d+|UPDATE|DELETE|MERGE) [1-9]/;
+  const { before = [], after = [] } = seen?.committed ?? {};
+  return (
+    answers.some(([, answer]) => "done" in answer && tag.test(answer.done)) ||
+    after.some(
+      (rows, at) =>
+        rows !== before[at] && Object.values(changesOf(before[at], rows)).flat().length > 0,
+    )
+  );
 }
 
 function wordsOf(end: Ended): string {

@@ -30,7 +30,7 @@ export function parseCall(name: string, text: string, headers: HeaderList): Call
       `"${path}" must be a path that starts with /. Requests go only to the servers that yichus starts.`,
     );
   }
-  return { name, method, path: path.replace(/[^!-~]+/g, encodeURI), headers, body };
+  return { name, method, path: path.replace(/[^!-~]+/g, percentEncoded), headers, body };
 }
 
 /** Parses `Name: value`. */
@@ -42,4 +42,9 @@ export function parseHeader(line: string): HeaderList[number] {
       'a header must have the form "Name: value", on one line of Latin-1 text.',
     );
   return [name.toLowerCase(), value.trim()];
+}
+
+/** Unlike `encodeURI`, this does not throw on a lone surrogate. */
+function percentEncoded(text: string): string {
+  return Buffer.from(text).toString("hex").toUpperCase().replace(/../g, "%$&");
 }

@@ -4,11 +4,12 @@ import { rulesJudge } from "../file/rules.ts";
 import { computingMsMax, watchMs } from "../limits.ts";
 import { RaceProblem } from "../problem.ts";
 import type { Port } from "../proxy/listen.ts";
-import { type Proxied, raceThroughProxy } from "../proxy/proxied-race.ts";
+import { type Proxied, type ProxiedOptions, raceThroughProxy } from "../proxy/proxied-race.ts";
 import { untilSilent } from "../proxy/silence.ts";
 import { makeSwitchboard, openPort, type Switchboard } from "../proxy/switchboard.ts";
 import type { Judge } from "../race-level.ts";
 import type { FileOptions } from "../race-transactions.ts";
+import { notesText } from "../report/text.ts";
 import { withChangedTables } from "../result/changed-tables.ts";
 import { passes } from "../result/errors.ts";
 import { writeRace } from "../result/write-race.ts";
@@ -31,6 +32,8 @@ import type { Settings } from "./settings.ts";
 export type ApplicationOptions = Omit<FileOptions, "logs"> & {
   /** The working directory of the commands. */
   readonly directory: string;
+  /** How long the idle application is watched. Tests shorten it. */
+  readonly watchMs?: number;
   /** Called when a stage before the first order begins. */
   readonly onStage?: ((stage: string) => void) | undefined;
 };
@@ -68,7 +71,11 @@ export function raceApplication(
       options.onStage?.("starting the application");
       await bootServers(board, calls);
       options.onStage?.("warming up");
-      return await raceThroughProxy(board, proxyOptions(board, calls, settings), (proxied) =>
+      const proxying = {
+        ...proxyOptions(board, calls, settings),
+        watchMs: options.watchMs ?? watchMs.application,
+      };
+      return await raceThroughProxy(board, proxying, (proxied) =>
         raceLevels(proxied, calls, settings, options),
       );
     } finally {
@@ -91,11 +98,10 @@ function proxyOptions(
   board: Switchboard,
   calls: readonly ApplicationCall[],
   { logs, restart }: Settings,
-): Parameters<typeof raceThroughProxy>[1] {
+): Omit<ProxiedOptions, "watchMs"> {
   return {
     works: calls,
     logs,
-    watchMs: watchMs.application,
     before: async (unfinished, reset) => {
       const stopping = calls.filter(({ name }) => restart || unfinished.includes(name));
       await Promise.all(stopping.map(({ stop }) => stop()));
@@ -116,8 +122,9 @@ async function raceLevels(
   proxied: Proxied,
   calls: readonly ApplicationCall[],
   { title, rules }: Settings,
-  { source, levels, onRun, onViolation, directory: _, ...search }: ApplicationOptions,
+  options: ApplicationOptions,
 ): Promise<Race> {
+  const { source, levels, onRun, onViolation, runsMax, stopsAtFirst, isEach = false } = options;
   const { world, before } = proxied;
   const varying: Varying = { columns: new Set(), places: new Set() };
   const transactions = calls.map(({ name }) => name);
@@ -138,7 +145,9 @@ async function raceLevels(
     const own = judgeOf(proxied, rules, { level, varying, before, comparesResults: true });
     const stuck = new Set<string>();
     const found = await proxied.explore({
-      ...search,
+      runsMax,
+      stopsAtFirst,
+      isEach,
       level,
       varying,
       before,
@@ -152,15 +161,16 @@ async function raceLevels(
     });
     const isPass = passes(write([{ level, ...found }]));
     const emptiness = isPass ? coverage.emptiness() : undefined;
-    if (emptiness !== undefined) throw new RaceProblem(emptiness);
+    if (emptiness !== undefined)
+      throw new RaceProblem(`${emptiness}${notesText(found.notes ?? [])}`.trimEnd());
     const notes = [
-      ...(found.runs > 0 && stuck.size === 0 ? [coverage.note()] : []),
+      ...(coverage.hasRun() ? [coverage.note()] : []),
       ...[...stuck].sort(),
       ...(found.notes ?? []),
       ...(isPass ? [...own.notes(), outsideNote] : []),
     ];
     explored.push({ level, ...found, notes });
-    if (found.isBroken && search.stopsAtFirst === true) break;
+    if (found.isBroken && stopsAtFirst === true) break;
   }
   return write(explored);
 }

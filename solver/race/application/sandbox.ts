@@ -2,7 +2,7 @@ import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { constants, networkInterfaces } from "node:os";
 import { RaceProblem } from "../problem.ts";
-import { hostSockets } from "./host-sockets.ts";
+import { hostSockets, sqliteFiles } from "./real-data.ts";
 
 /** Set for the copy of this program that runs inside the sandbox. */
 export const sandboxVariable = "YICHUS_RACE_SANDBOX";
@@ -39,15 +39,15 @@ export function unreachableHint(): string {
 }
 
 /**
- * Runs this command line again in a network namespace with the machine's Unix sockets hidden, and returns its exit
- * code. Throws if bubblewrap does not work.
+ * Runs this command line again in a network namespace, with the machine's Unix sockets hidden and the SQLite files
+ * in `directory` read-only. Returns its exit code. Throws if bubblewrap does not work.
  */
-export async function rerunInSandbox(): Promise<number> {
+export async function rerunInSandbox(directory: string): Promise<number> {
   const probes = variants.map((variant) => ({ variant, why: whyNot(variant) }));
   const { variant } = probes.find(({ why }) => why === undefined) ?? {};
   if (variant === undefined) throw noSandbox(probes.at(-1)?.why);
   for (let attempt = 1; attempt <= attemptsMax; attempt += 1) {
-    const status = await runInside(variant);
+    const status = await runInside(variant, directory);
     if (status !== undefined) return status;
   }
   throw noSandbox("bwrap could not hide this machine's sockets");
@@ -69,8 +69,14 @@ function noSandbox(why: string | undefined): RaceProblem {
 }
 
 /** Returns `undefined` if bubblewrap failed before it started the command. */
-async function runInside(variant: readonly string[]): Promise<number | undefined> {
-  const masks = hostSockets().flatMap((path) => ["--ro-bind", "/dev/null", path]);
+async function runInside(
+  variant: readonly string[],
+  directory: string,
+): Promise<number | undefined> {
+  const masks = [
+    ...hostSockets().flatMap((path) => ["--ro-bind", "/dev/null", path]),
+    ...sqliteFiles(directory).flatMap((path) => ["--ro-bind", path, path]),
+  ];
   // The shell reports on descriptor 3 that the sandbox is set up, and takes standard error from descriptor 4.
   const enter = ["/bin/sh", "-c", 'echo >&3; exec "$@" 2>&4 3>&- 4>&-', "sh"];
   const command = [process.execPath, ...process.execArgv, ...process.argv.slice(1)];

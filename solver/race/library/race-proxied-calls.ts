@@ -1,5 +1,6 @@
 import type pg from "pg";
 import { watchMs } from "../limits.ts";
+import { Undecided } from "../problem.ts";
 import { outsideCalls } from "../proxy/between-orders.ts";
 import type { Work } from "../proxy/proxied-call.ts";
 import { raceThroughProxy } from "../proxy/proxied-race.ts";
@@ -35,7 +36,10 @@ export function raceProxiedCalls(
       works,
       logs,
       watchMs: watchMs.library,
-      before: () => asked.before?.(),
+      before: ([unfinished]: readonly string[]) => {
+        if (unfinished === undefined) return asked.before?.();
+        throw new Undecided(`${unfinished} did not finish after its interleaving had ended`);
+      },
       silent: (who: number, { ended }: RanOrder) => silence(works[who]?.name, ended[who]),
       resetHint: "Reset it in the option before.",
     };

@@ -2,7 +2,7 @@ import type { Race, RaceEnd, RaceLevel } from "@receipts/formats/solver/race.ts"
 import type { RaceReport, ReportedPass } from "@receipts/formats/solver/race-report.ts";
 import { isBroken, passesOf } from "@receipts/formats/solver/race-walk.ts";
 import { isBrokenUncounted, overlapLabel, undecidedText } from "../report/search-text.ts";
-import { holdsText } from "../report/text.ts";
+import { holdsText, serialLabel } from "../report/text.ts";
 import { hasError } from "../result/errors.ts";
 import { serialRule } from "../serial.ts";
 
@@ -26,7 +26,7 @@ export function reportOf(race: Race, isStrict: boolean): RaceReport {
     passes.findIndex(({ kind }) => kind !== "good"),
   ];
   const rules = race.rules.map(({ name, sql }) => ({
-    name: name === serialRule ? "the outcome matches a serial order" : name,
+    name: name === serialRule ? serialLabel : name,
     sql,
   }));
   const nodes = race.nodes.map((node) =>

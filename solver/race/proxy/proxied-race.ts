@@ -197,7 +197,8 @@ async function checkIdle(racing: Racing, isComplete: boolean): Promise<void> {
   await resetSessions(board);
   await world.reset(board.level);
   // Being careful has not explained the statement, so it did not come from a call.
-  if (stray !== undefined && !pace.shapes.has(stray.shape)) throw stray;
+  const overlaps = pace.parallel.size + pace.late.size > 0;
+  if (stray !== undefined && !(overlaps && pace.shapes.has(stray.shape))) throw stray;
 }
 
 function notesOf(

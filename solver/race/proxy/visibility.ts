@@ -13,7 +13,7 @@ import { bareText, kindOf } from "../run/sql-text.ts";
  * - `release`: it releases a savepoint, which matters if its transaction has taken a turn;
  * - `always`.
  */
-export type Visibility = "never" | "unlock" | "catalog" | "setting" | "release" | "always";
+type Visibility = "never" | "unlock" | "catalog" | "setting" | "release" | "always";
 
 /** Returns the visibility of each statement in a text. */
 export type Classify = (text: string) => readonly Visibility[];
@@ -24,6 +24,9 @@ const effects =
 
 const sessionOnly =
   /^(?:begin|start\s+transaction|deallocate|close|unlisten|discard\s+(?:plans|sequences))\b/;
+
+/** The server truncates longer names. */
+const nameBytesMax = 63;
 
 const cachedMax = 1000;
 
@@ -79,5 +82,9 @@ function namesIn(text: string): readonly string[] {
     else if (token.text.startsWith('"')) names.push(token.text.slice(1, -1).toLowerCase());
     at += token.text.length;
   }
-  return names;
+  return names.map((name) =>
+    Buffer.from(name)
+      .toString("utf8", 0, nameBytesMax)
+      .replace(/\uFFFD$/, ""),
+  );
 }

@@ -10,6 +10,9 @@ import { isBrokenUncounted, overlapLabel, undecidedText } from "./search-text.ts
 import { stateText } from "./state.ts";
 import { errorWords, refusalWords } from "./words.ts";
 
+/** How the default rule is shown. */
+export const serialLabel = "the outcome matches a serial order";
+
 /** Renders a result: the counts of each level, and the clearest order that breaks a rule. */
 export function raceText(race: Race, width: number, isStrict = false): string {
   const title = race.title === "" ? race.source.path : `${race.source.path}: ${race.title}`;
@@ -115,5 +118,5 @@ function failureWords({ rules }: Race, { broken, ends }: RaceOutcome): string {
 
 /** Quotes a rule's name. The default rule's stored name is compared by `--expect`, so only its label differs. */
 function ruleLabel(rule: Race["rules"][number] | undefined): string {
-  return rule?.name === serialRule ? '"the outcome matches a serial order"' : `"${rule?.name}"`;
+  return `"${rule?.name === serialRule ? serialLabel : rule?.name}"`;
 }

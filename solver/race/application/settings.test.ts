@@ -1,0 +1,107 @@
+import { expect, test } from "vitest";
+import { type InputFlags, readInput } from "../race-input.ts";
+
+const none = { call: [], header: [], rule: [], restart: false, noSandbox: false };
+
+function read(flags: Partial<InputFlags>, file?: string | Uint8Array, path = "races/shop.json") {
+  const octets = typeof file === "string" ? Buffer.from(file) : (file ?? new Uint8Array());
+  const world = { read: () => ({ ok: true, octets }) as const, error: () => undefined };
+  return readInput(file === undefined ? undefined : path, { ...none, ...flags }, world);
+}
+
+const file = {
+  setup: "./migrate",
+  serve: "./serve",
+  headers: { Cookie: "a" },
+  calls: {
+    ana: { request: "POST /buy", headers: { "X-User": "ana" }, body: { n: 1 } },
+    ben: "$ ./buy ben",
+  },
+  rules: { "select true": "select true" },
+};
+
+const json = JSON.stringify(file, undefined, 2);
+
+test.for([
+  ["UTF-8", json, "races/shop.json"],
+  [
+    "UTF-8 with a byte order mark and CRLF",
+    `\uFEFF${json.replaceAll("\n", "\r\n")}`,
+    "races/SHOP.JSON",
+  ],
+  ["UTF-16", Buffer.from(`\uFEFF${json}`, "utf16le"), "races/shop.json"],
+] as const)(
+  "a settings file in %s means the same as the flags, in its own directory",
+  ([, saved, path]) => {
+    const flags = read({
+      setup: "./migrate",
+      serve: "./serve",
+      call: ['ana: POST /buy {"n":1}', "ben: $ ./buy ben"],
+      header: ["ana: X-User: ana", "Cookie: a"],
+      rule: ["select true"],
+    });
+    expect(flags).toMatchObject({
+      directory: ".",
+      settings: { calls: [{ path: "/buy" }, { command: "./buy ben" }] },
+    });
+    expect(read({}, saved, path)).toEqual({
+      ...flags,
+      source: expect.anything(),
+      directory: "races",
+    });
+  },
+);
+
+const two = { serve: "./serve", call: ["ana: GET /", "ben: GET /"] };
+
+test.for([
+  [{}, "missing argument <file>"],
+  [{ serve: "./serve", call: ["ana: GET /"] }, "A race needs at least two calls."],
+  [{ ...two, call: ["POST /buy", "ben: GET /"] }, "--call 'POST /buy': the call has no name."],
+  [{ ...two, call: ["ana: GET /", "ana: GET /"] }, "Two calls are named ana."],
+  [
+    { ...two, call: ["ana: ./buy now", "ben: GET /"] },
+    '--call ana: "./buy now" is neither a request',
+  ],
+  [
+    { ...two, call: ["ana: GET http://localhost:1/", "ben: GET /"] },
+    "Requests go only to the servers that yichus starts.",
+  ],
+  [{ call: two.call }, "ana is an HTTP request, so --serve must give"],
+  [{ ...two, call: ["ana: $ a", "ben: $ b"] }, "Remove --serve"],
+  [{ ...two, header: ["no colon"] }, "--header 'no colon': a header must have the form"],
+  [{ ...two, header: ["A: 1\r\nB: 2"] }, "on one line"],
+  [{ ...two, rule: ["select true; select false"] }, "a rule must be exactly one query"],
+  [{ ...two, rule: ["select 'x"] }, "this quote is not closed"],
+] as const)("the flags %j are refused", ([flags, message]) => {
+  expect(() => read(flags)).toThrow(message);
+});
+
+test.for([
+  ['{"calls": {}, }', "races/shop.json:1:15: "],
+  ['{"calls": {"ana": "$ a", "ana": "$ b"}}', "races/shop.json:1:26: "],
+  [JSON.stringify({ ...file, rule: "select true" }), /^races\/shop\.json: \/: .*"rule"/],
+  [
+    JSON.stringify({ ...file, calls: { ...file.calls, cy: { request: 1 } } }),
+    "races/shop.json: /calls/cy/request: ",
+  ],
+  [
+    JSON.stringify({ ...file, calls: { ...file.calls, cy: { request: "$ a", body: "" } } }),
+    "/calls/cy: a command has no body.",
+  ],
+  [
+    JSON.stringify({ ...file, serve: undefined }),
+    "races/shop.json: ana is an HTTP request, so serve must give",
+  ],
+] as const)("the settings file %s is refused with its location", ([text, message]) => {
+  expect(() => read({}, text)).toThrow(message);
+});
+
+test("flags that a file does not take are refused", () => {
+  expect(() => read({ rule: ["select true"] }, json)).toThrow(
+    "--rule cannot be combined with the file",
+  );
+  expect(() => read({ restart: true }, "-- setup", "a.sql")).toThrow(
+    "--restart applies to an application",
+  );
+});

@@ -1,0 +1,383 @@
+import { setTimeout as sleep } from "node:timers/promises";
+import type { Race } from "@receipts/formats/solver/race.ts";
+import { passesOf } from "@receipts/formats/solver/race-walk.ts";
+import pg from "pg";
+import { serialize } from "pg-protocol";
+import { afterAll, afterEach, beforeAll, expect, test } from "vitest";
+import { step } from "../library/expect-no-race.ts";
+import { raceCalls } from "../library/race-calls.ts";
+import { openRaceDatabase } from "../library/race-database.ts";
+import type { RaceDatabase, RaceOfCalls } from "../library/types.ts";
+import { type Server, startServer } from "../server/start-server.ts";
+import { connectWire, executing, type WireClient } from "./wire.testing.ts";
+
+let server: Server;
+let database: RaceDatabase;
+beforeAll(async () => {
+  server = await startServer();
+  database = await openRaceDatabase(server.folder);
+});
+afterAll(() => server.stop());
+
+const cleanups: (() => unknown)[] = [];
+afterEach(async () => {
+  for (const cleanup of cleanups.splice(0)) await cleanup();
+});
+
+function poolOn(connectionString: string, options: pg.PoolConfig = {}): pg.Pool {
+  const pool = new pg.Pool({ connectionString, ...options });
+  cleanups.push(() => pool.end());
+  return pool;
+}
+
+const schema = `create table stock (n int); insert into stock values (1);
+  create table orders (buyer text); create table other (n int); insert into other values (0)`;
+
+type Work = (pool: pg.Pool, name: string) => unknown;
+
+const both = (work: Work) => ({
+  ana: (pool: pg.Pool) => work(pool, "ana"),
+  ben: (pool: pg.Pool) => work(pool, "ben"),
+});
+
+const soldOnce = async (db: pg.Pool) => ((await db.query("table orders")).rowCount ?? 0) <= 1;
+
+const race = (asked: Partial<RaceOfCalls>) =>
+  raceCalls(server.folder, { database, schema, calls: {}, rule: soldOnce, ...asked });
+
+/** Returns `broken of all` for each pass, or why it is not decided. */
+const counts = ({ race: { levels } }: { race: Race }) =>
+  levels.flatMap(passesOf).map((pass) => pass.undecided ?? `${pass.broken} of ${pass.orders}`);
+
+const notes = ({ race: { levels } }: { race: Race }) => levels[0]?.notes ?? [];
+
+type Selling = {
+  readonly lock?: string;
+  readonly first?: readonly string[];
+  readonly between?: readonly string[];
+};
+
+const buying =
+  ({ lock = "", first = ["begin"], between = [] }: Selling = {}): Work =>
+  async (pool, name) => {
+    const db = await pool.connect();
+    try {
+      for (const text of first) await db.query(text);
+      const { rows } = await db.query(`select n from stock ${lock}`.trim());
+      for (const text of between) await db.query(text);
+      if (rows[0].n > 0) {
+        await db.query("update stock set n = $1", [rows[0].n - 1]);
+        await db.query("insert into orders values ($1)", [name]);
+      }
+    } finally {
+      await db.query("commit").finally(() => db.release());
+    }
+  };
+
+const sending =
+  (...texts: readonly string[]) =>
+  async (pool: pg.Pool) => {
+    const db = await pool.connect();
+    try {
+      for (const text of texts) await db.query(text);
+    } finally {
+      db.release();
+    }
+  };
+
+test.for([
+  ["the last ticket", both(buying()), "read committed"],
+  ["a row lock", both(buying({ lock: "for update" })), "read committed"],
+  ["a snapshot", both(buying()), "repeatable read"],
+  ["serializable transactions", both(buying()), "serializable"],
+  [
+    "overlapping autocommit writes",
+    both(sending("insert into orders select 'x' where not exists (table orders)")),
+    "read committed",
+  ],
+  [
+    "an advisory lock",
+    both(buying({ first: ["begin", "select pg_advisory_xact_lock(1)"] })),
+    "read committed",
+  ],
+  [
+    "a deadlock",
+    {
+      ana: (pool: pg.Pool) =>
+        buying({ lock: "for update", between: ["update other set n = 1"] })(pool, "ana"),
+      ben: (pool: pg.Pool) =>
+        buying({ first: ["begin", "update other set n = 2"], lock: "for update" })(pool, "ben"),
+    },
+    "read committed",
+  ],
+] as const)(
+  "%s gives the same result through the proxy as through the race's own pool",
+  async ([, calls, isolation]) => {
+    const direct = await raceCalls(server.folder, { schema, calls, rule: soldOnce, isolation });
+    expect((await race({ calls, isolation })).race).toEqual(direct.race);
+  },
+);
+
+test("statements that no other call can notice take no step", async () => {
+  const first = [
+    "select 1",
+    ";",
+    "select set_config('TimeZone', 'UTC', false)",
+    "select pg_advisory_unlock_all(); close all; unlisten *; reset all",
+    "select attname from pg_attribute where attrelid = 'stock'::regclass",
+    "begin",
+    "set local client_min_messages = error",
+    "savepoint a",
+    "release a",
+  ];
+  const between = ["show timezone", "savepoint b", "select version()"];
+  expect(counts(await race({ calls: both(buying({ first, between })) }))).toEqual(["22 of 24"]);
+});
+
+test.for([
+  ['select from "stock"'],
+  ["select peek()"],
+  ["select pg_sleep(0)"],
+  ["select count(*) > 0 from pg_locks"],
+  ["select now() is null"],
+  ["select table_to_xml('other', true, true, '') is null"],
+  ["notify news"],
+])("%s takes a step", async ([text = ""]) => {
+  const peek = "create function peek() returns int stable language sql as 'table other'";
+  const calls = { ana: sending("select from other", text), ben: sending("select from other") };
+  expect(counts(await race({ schema: `${schema}; ${peek}`, calls }))).toEqual(["0 of 3"]);
+});
+
+test("above read committed, SELECT 1 takes a step, because it takes the snapshot", async () => {
+  const calls = {
+    ana: sending(
+      "begin",
+      "set transaction isolation level repeatable read",
+      "select 1",
+      "insert into orders select 'a' from other where n = 1",
+      "commit",
+    ),
+    ben: sending("update other set n = 1"),
+  };
+  const rule = async (db: pg.Pool) => (await db.query("table orders")).rowCount === 0;
+  expect(counts(await race({ calls, rule }))).toEqual(["1 of 4"]);
+});
+
+test("the isolation option outlasts RESET ALL, and yields to the level that a client sets itself", async () => {
+  const after = (text: string) =>
+    race({ isolation: "serializable", calls: both(buying({ first: [text, "begin"] })) });
+  expect(counts(await after("reset all"))).toEqual(["0 of 24"]);
+  const own = "set session characteristics as transaction isolation level read committed";
+  expect(counts(await after(own))).toEqual(["22 of 24"]);
+});
+
+async function wireCalls(work: (client: WireClient, name: string) => Promise<unknown>) {
+  const callOf = async (name: string) => {
+    const client = await connectWire(new URL(await database.urlFor(name)));
+    cleanups.push(client.close);
+    return () => work(client, name);
+  };
+  return { ana: await callOf("ana"), ben: await callOf("ben") };
+}
+
+test("the statements of a pipeline are steps of one transaction, which commits at the Sync", async () => {
+  const texts = [
+    "select from stock",
+    "insert into orders select 'x' where not exists (table orders)",
+  ];
+  const calls = await wireCalls(({ send }) =>
+    send([...texts.flatMap((text) => executing(text)), serialize.sync()]),
+  );
+  expect(counts(await race({ calls }))).toEqual(["12 of 20"]);
+});
+
+test("a round trip that only prepares a statement takes no step, no lock and no snapshot", async () => {
+  const text = "insert into orders select 'a' from other where n = 1";
+  const { ana } = await wireCalls(async ({ send }) => {
+    await send([serialize.query("begin isolation level repeatable read")]);
+    await send([serialize.parse({ text }), serialize.describe({ type: "S" }), serialize.sync()]);
+    await send([serialize.bind(), serialize.execute(), serialize.sync()]);
+    await send([serialize.query("select from stock")]);
+    await send([serialize.parse({ text: "update stock set n = 0" }), serialize.sync()]);
+    await send([serialize.query("commit")]);
+  });
+  const ben = sending("begin; lock stock in share mode nowait; update other set n = 1; commit");
+  const rule = async (db: pg.Pool) => (await db.query("table orders")).rowCount === 0;
+  const found = await race({ calls: { ana, ben }, rule });
+  expect(counts(found)).toEqual(["1 of 4"]);
+  expect(found.race.levels[0]?.outcomes.flatMap(({ ends }) => ends)).not.toContain("55P03");
+});
+
+test("closing a connection releases its locks in a step", async () => {
+  const calls = both(async (_, name) => {
+    const client = new pg.Client(await database.urlFor(name));
+    await client.connect();
+    await client.query("select pg_advisory_lock(1)");
+    await client.query("insert into orders select 'x' where not exists (table orders)");
+    void client.end();
+  });
+  const found = await race({ calls });
+  expect(counts(found)).toEqual(["0 of 6", "0 of 8"]);
+  expect(found.race.statements.map(({ text }) => text).join()).toContain("the connection closes");
+});
+
+test("a lock that a call leaves in its pool blocks the other call forever, in every interleaving", async () => {
+  const found = await race({ calls: both(sending("select pg_advisory_lock(1)")) });
+  expect(counts(found)).toEqual(["2 of 2"]);
+  expect(found.notes.join()).toContain("ben is blocked forever on a lock held by ana");
+});
+
+test("calls that share a client run every interleaving, so a shared variable is not missed", async () => {
+  const pool = poolOn(database.url);
+  let inside = 0;
+  const calls = both(async () => {
+    await pool.query("select from other");
+    inside += 1;
+    await pool.query("select from stock");
+    const isCrowded = inside > 1;
+    inside -= 1;
+    if (isCrowded) await pool.query("insert into orders values ('x'), ('y')");
+  });
+  const found = await race({ calls, rule: () => soldOnce(pool) });
+  expect(counts(found)).toEqual(["8 of 10"]);
+  expect(found.runs).toBeGreaterThanOrEqual(10);
+});
+
+test("a shared client keeps its connections from one race to the next, and may run the migrations", async () => {
+  const pool = poolOn(database.url);
+  const asked = { schema: () => pool.query(schema) };
+  const broken = await race({ ...asked, calls: both((_, name) => buying()(pool, name)) });
+  const fixed = await race({
+    ...asked,
+    calls: both((_, name) => buying({ lock: "for update" })(pool, name)),
+  });
+  expect([counts(broken), counts(fixed), pool.totalCount]).toEqual([["22 of 24"], ["0 of 8"], 2]);
+});
+
+test("an explicit step interleaves state outside the database", async () => {
+  let isTaken = false;
+  const calls = both(async (pool, name) => {
+    await step("read");
+    if (isTaken) return;
+    await step("write");
+    isTaken = true;
+    await pool.query("insert into orders values ($1)", [name]);
+  });
+  const before = () => {
+    isTaken = false;
+  };
+  expect(counts(await race({ calls, before }))).toEqual(["12 of 16"]);
+});
+
+test("parallel queries are raced in a fixed order, with a note", async () => {
+  const calls = both((pool) => Promise.all([pool.query("table stock"), pool.query("table other")]));
+  const found = await race({ calls });
+  expect(counts(found)).toEqual(["0 of 6"]);
+  expect(notes(found)).toEqual([expect.stringContaining("ana and ben sent parallel queries")]);
+});
+
+test.for([
+  ["in every interleaving", () => true],
+  ["only when the calls overlap", (other: number) => other === 2],
+] as const)(
+  "work that starts right after a call returns, %s, is raced, with a note",
+  async ([, isLate]) => {
+    const calls = both(async (pool, name) => {
+      await pool.query("update other set n = n + 1");
+      const { rows } = await pool.query("update other set n = n - 1 returning n + 1 as n");
+      if (isLate(rows[0].n))
+        void pool.query("insert into orders values ($1), ($1)", [name]).catch(() => undefined);
+    });
+    const found = await race({ calls, first: true });
+    expect(found.race.levels[0]?.outcomes[0]?.broken).toEqual([0]);
+    expect(notes(found).join()).toContain("sent statements after responding");
+  },
+);
+
+test.for([
+  ["changes the schema", ["create temp table scratch (n int)"]],
+  ["changed the schema", ["do $$ begin create table if not exists extra (n int); end $$"]],
+  ["COPY FROM STDIN", ["copy orders from stdin"]],
+  [
+    "with lock_timeout set",
+    ["set lock_timeout = '5s'", "begin", "update stock set n = 0", "commit"],
+  ],
+  [
+    "a statement that takes no step: set no_such = 1",
+    ["begin", "update stock set n = 0", "set no_such = 1"],
+  ],
+] as const)("a race is not decided, and says %s", async ([reason, texts]) => {
+  const calls = both(async (pool) => {
+    pool.on("connect", (client) => client.on("error", () => undefined));
+    await sending(...texts)(pool);
+  });
+  expect(counts(await race({ calls }))).toEqual([expect.stringContaining(reason)]);
+});
+
+test("a call that sends no statement is an error", async () => {
+  const calls = { ana: sending("table stock"), ben: sending("select 1") };
+  await expect(race({ calls })).rejects.toThrow('"ben" sent no statement to the race\'s database');
+});
+
+test.for([
+  [
+    "select from other",
+    ["22 of 24"],
+    ["This query takes no step, even when a call sends it: select from other"],
+  ],
+  [
+    "select from other for update",
+    [expect.stringContaining("writes or locks while no call is running")],
+    [],
+  ],
+] as const)("a poller that sends %s is named in the verdict", async ([text, expected, remarks]) => {
+  const pool = poolOn(database.url, { max: 1 });
+  let isPolling = true;
+  cleanups.unshift(() => {
+    isPolling = false;
+  });
+  const poll = async () => {
+    while (isPolling)
+      await pool.query(text).then(
+        () => sleep(40),
+        () => sleep(40),
+      );
+  };
+  const migrate = async (own: pg.Pool) => {
+    await own.query(schema);
+    await pool.query("select 1");
+    void poll();
+  };
+  const found = await race({ schema: migrate, calls: both(buying()) });
+  expect(counts(found)).toEqual(expected);
+  expect(notes(found)).toEqual(remarks.map((remark) => expect.stringContaining(remark)));
+});
+
+test("a statement from a background job between the calls leaves the race undecided", async () => {
+  const worker = poolOn(await database.urlFor("worker"));
+  const calls = both(async (pool) => {
+    await pool.query("table stock");
+    await worker.query("delete from orders");
+  });
+  expect(counts(await race({ calls }))).toEqual([
+    expect.stringContaining("worker sent a statement on its own"),
+  ]);
+});
+
+test("a cache that the first run fills is named in a note", async () => {
+  const cache = new Map<string, unknown>();
+  const calls = both(async (pool) => {
+    if (!cache.has("other")) cache.set("other", await pool.query("table other"));
+    await pool.query("table stock");
+  });
+  expect(notes(await race({ calls })).join()).toContain("sent other statements in the second run");
+});
+
+test.for([
+  ["a wrong password", { password: "wrong" }, "28P01"],
+  ["another database", { pathname: "/postgres" }, "3D000"],
+] as const)("the proxy listens on loopback, and refuses %s", async ([, change, code]) => {
+  const url = Object.assign(new URL(database.url), change);
+  expect(url.hostname).toBe("127.0.0.1");
+  await expect(new pg.Client(url.href).connect()).rejects.toMatchObject({ code });
+});
