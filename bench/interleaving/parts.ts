@@ -1,5 +1,6 @@
 import type { Part } from "../harness/part.ts";
 import { exploringPart } from "./exploring.ts";
+import { raceProxyPart } from "./race-proxy.ts";
 import { isolationTesterPart, raceSizePart } from "./race-size.ts";
 import { racingPart } from "./racing.ts";
 
@@ -8,5 +9,6 @@ export const parts: readonly Part[] = [
   exploringPart,
   racingPart,
   raceSizePart,
+  raceProxyPart,
   isolationTesterPart,
 ];

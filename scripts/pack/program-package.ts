@@ -36,6 +36,7 @@ const contents = {
       "docs/race/quick-start.md",
       "docs/race/expect-no-race.md",
       "docs/race/sql-files.md",
+      "docs/race/applications.md",
       "docs/race/verdicts.md",
       "docs/race/report.md",
       "docs/race/search.md",

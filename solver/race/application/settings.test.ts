@@ -78,6 +78,10 @@ test.for([
 });
 
 test.for([
+  [
+    '{"calls": {"ana": {"request": "PUT /", "body": [9007199254740993]}}}',
+    "/calls/ana: 9007199254740993 is too large",
+  ],
   ['{"calls": {}, }', "races/shop.json:1:15: "],
   ['{"calls": {"ana": "$ a", "ana": "$ b"}}', "races/shop.json:1:26: "],
   [JSON.stringify({ ...file, rule: "select true" }), /^races\/shop\.json: \/: .*"rule"/],

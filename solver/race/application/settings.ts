@@ -129,8 +129,18 @@ function callOf(
     const call = parseCall(name, request, all);
     if (body === undefined) return call;
     if ("command" in call) throw new RaceProblem("a command has no body.");
-    return { ...call, body: typeof body === "string" ? body : JSON.stringify(body) };
+    return {
+      ...call,
+      body: typeof body === "string" ? body : JSON.stringify(body, refuseBigInteger),
+    };
   });
+}
+
+function refuseBigInteger(_: string, value: unknown): unknown {
+  if (typeof value !== "bigint") return value;
+  throw new RaceProblem(
+    `${value} is too large for a body in JSON form. Give the whole body as a string.`,
+  );
 }
 
 function parsed<Value>(schema: z.ZodMiniType<Value>, value: unknown, pointer: string): Value {

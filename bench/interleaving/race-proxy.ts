@@ -1,0 +1,117 @@
+import { findInstallation } from "@receipts/postgres/installations.ts";
+import type pg from "pg";
+import { raceCalls } from "../../solver/race/library/race-calls.ts";
+import { openRaceDatabase } from "../../solver/race/library/race-database.ts";
+import type { RaceOfCalls } from "../../solver/race/library/types.ts";
+import { startServer } from "../../solver/race/server/start-server.ts";
+import { type Found, Missing, type Part, paired, type Sample } from "../harness/part.ts";
+
+const numbers = (count: number) => [...Array(count).keys()];
+
+/** Returns a sale in one transaction. `lookups` reads and `logs` inserts come before it, and as many after it. */
+function checkout(lookups: number, logs: number): RaceOfCalls {
+  const call = (buyer: string) => async (pool: pg.Pool) => {
+    const db = await pool.connect();
+    const others = async (firstLog: number) => {
+      for (const at of numbers(lookups)) {
+        await db.query(`select name from lookup${at} order by id limit 1`);
+        if (at < logs)
+          await db.query(`insert into log${firstLog + at} (name) values ($1)`, [buyer]);
+      }
+    };
+    await db.query("begin");
+    await others(0);
+    const { rows } = await db.query("select stock from products where id = 1");
+    if (rows[0].stock > 0) {
+      await db.query("update products set stock = $1 where id = 1", [rows[0].stock - 1]);
+      await db.query("insert into orders (product, buyer) values (1, $1)", [buyer]);
+    }
+    await others(logs);
+    await db.query("commit");
+    db.release();
+  };
+  const names = [
+    ...numbers(lookups).map((at) => `lookup${at}`),
+    ...numbers(2 * logs).map((at) => `log${at}`),
+  ];
+  return {
+    schema: `create table products (id int primary key, stock int); insert into products values (1, 1);
+      create table orders (id serial primary key, product int references products initially deferred, buyer text);
+      ${names.map((name) => `create table ${name} (id serial primary key, name text);`).join("")}`,
+    calls: { ana: call("ana"), ben: call("ben") },
+    rule: async (db) => (await db.query("select from orders")).rows.length <= 1,
+  };
+}
+
+/** The serial runs with which a race through the proxy begins. They wait for silence after each statement. */
+const warmUps = 2;
+
+/** Measures races whose statements go through the wire-protocol proxy. */
+export const raceProxyPart: Part = {
+  name: "race-proxy",
+  slow: true,
+  roundsMax: 15,
+  figures: [
+    {
+      id: "interleaving/race-proxy",
+      title: {
+        en: "one run of the last ticket with a `pg` pool, through the proxy",
+        ja: "`pg` のプールからプロキシ経由で「最後のチケット」を 1 回実行",
+      },
+      unit: "ms",
+      better: "less",
+      reference: { en: "the pool of `expectNoRace`", ja: "`expectNoRace` のプール" },
+      target: { of: "ratio", limit: 1.2 },
+    },
+    {
+      id: "interleaving/race-proxy-long",
+      title: {
+        en: "runs to find a double sale in two calls of 26 statements, with the warm-up",
+        ja: "26 文の呼び出し二つで二重販売を見つけるまでの実行回数（ウォームアップを含む）",
+      },
+      unit: "runs",
+      better: "less",
+      reference: { en: "runs to count all failures", ja: "すべての失敗を数えるまでの実行回数" },
+      target: { of: "value", limit: 20 },
+    },
+  ],
+  async measure(rounds): Promise<Found> {
+    if (findInstallation() === undefined) throw new Missing("no-server");
+    const { folder, stop } = await startServer();
+    try {
+      const database = await openRaceDatabase(folder);
+      const ticket = checkout(0, 0);
+      const samples: Sample[] = [];
+      // The first round compiles the code.
+      for (let round = 0; round <= rounds; round += 1) {
+        const value = await runTime(folder, { ...ticket, database }, warmUps);
+        const reference = await runTime(folder, ticket, 0);
+        if (round > 0) samples.push({ value, reference });
+      }
+      const runsOf = async (first: boolean) => {
+        const { race, runs } = await raceCalls(folder, { ...checkout(8, 3), database, first });
+        if (race.levels[0]?.outcomes[0]?.broken.length !== 1)
+          throw new Error("the double sale was not found");
+        return runs + warmUps;
+      };
+      const long = paired([await runsOf(true)], [await runsOf(false)]);
+      return {
+        figures: { "interleaving/race-proxy": samples, "interleaving/race-proxy-long": long },
+      };
+    } finally {
+      await stop();
+    }
+  },
+};
+
+/** Returns the mean milliseconds from the start of one run to that of the next, after the first `skipped` runs. */
+async function runTime(folder: string, asked: RaceOfCalls, skipped: number): Promise<number> {
+  const starts: number[] = [];
+  const { race } = await raceCalls(folder, {
+    ...asked,
+    before: () => starts.push(performance.now()),
+  });
+  const { broken, orders } = race.levels[0] ?? {};
+  if (broken !== "22" || orders !== "24") throw new Error(`found ${broken} of ${orders}`);
+  return ((starts.at(-1) ?? 0) - (starts[skipped] ?? 0)) / (starts.length - 1 - skipped);
+}
