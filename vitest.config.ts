@@ -18,6 +18,7 @@ const longest = [
   "tests/site/firefox.test.ts",
   "tests/packages/from-git.test.ts",
   "tests/site/demo.test.ts",
+  "tests/clients/applications.test.ts",
   "ledger/store/postgres.test.ts",
   "ledger/simulation.test.ts",
   "tests/site/zoom.test.ts",
@@ -45,7 +46,10 @@ const longest = [
 
 /** Slow tests of rarely changed paths. `npm test` skips these files unless `TEST_ALL` is set or they are named. */
 const nightly = [
+  "tests/clients/more-applications.test.ts",
+  "tests/clients/orms.test.ts",
   "tests/deploy/author.test.ts",
+  "tests/packages/application-quick-starts.test.ts",
   "tests/packages/from-git.test.ts",
   "tests/site/faults.test.ts",
   "tests/site/firefox.test.ts",

@@ -57,7 +57,9 @@ async function testEverything(args: readonly string[]): Promise<number> {
   process.env["PATH"] += `${path.delimiter}${path.dirname(postgres.postgres)}`;
   // The build needs none of the other programs that the tests install.
   const building = run(["scripts/build.ts", "--elsewhere", "--out", out]);
-  await installTestPrograms();
+  await installTestPrograms(
+    (file) => process.env["TEST_ALL"] !== undefined || args.some((arg) => file.includes(arg)),
+  );
   await installActionlint();
   const early = isWhole ? [testPrograms(stop.signal)] : [];
   const built = await building;

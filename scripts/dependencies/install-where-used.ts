@@ -16,9 +16,7 @@ export function installWhereUsed(folder: string, what: string): string {
   const marker = path.join(packages, ".installed-lock.json");
   const lock = readFileSync(inRoot(folder, "package-lock.json"), "utf8");
   if (existsSync(marker) && readFileSync(marker, "utf8") === lock) return packages;
-  say(
-    `Installing ${what} into ${folder}/node_modules (first use only; the build and the tests do not need it).`,
-  );
+  say(`Installing ${what} into ${folder}/node_modules (first use only).`);
   const { status } = spawnSync("npm", ["ci"], { cwd: inRoot(folder), stdio: "inherit" });
   if (status !== 0)
     throw new Error(`npm could not install ${what} in ${folder}; see its output above`);

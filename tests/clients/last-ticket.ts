@@ -1,0 +1,123 @@
+import { execFile } from "node:child_process";
+import path from "node:path";
+import { decodeRace, type Race } from "@receipts/formats/solver/race.ts";
+import { afterAll, describe, test } from "vitest";
+import { inRoot } from "../../scripts/paths.ts";
+import type { TestProgram } from "../../scripts/test-programs.ts";
+import { raceApplication } from "../../solver/race/application/race-application.ts";
+import { settingsFromFlags } from "../../solver/race/application/settings.ts";
+import { type Server, startServer } from "../../solver/race/server/start-server.ts";
+import { canSandbox } from "../support/can-sandbox.ts";
+
+/** A program in `applications/` that sells a ticket: it reads the stock, decrements it and inserts an order. */
+type Application = {
+  readonly client: string;
+  readonly directory: string;
+  readonly needs?: TestProgram;
+  /** Default: load `schema.sql`. */
+  readonly setup?: string;
+  readonly serve?: string;
+  /** Default: `POST /buy` with both values in the query string. */
+  readonly call?: (buyer: string, lock: boolean) => string;
+};
+
+/** Returns the command that serves a module's function `buy`. */
+export function serveModule(file: string): string {
+  return `'${process.execPath}' ../serve.mjs ${file}`;
+}
+
+/** Defines the tests that race two buyers of the last ticket in each application. */
+export function testLastTicket(applications: readonly Application[]): void {
+  let server: Promise<Server> | undefined;
+  afterAll(async () => (await server)?.stop());
+  const raceHere = async (application: Application, lock: boolean, isEach: boolean) => {
+    server ??= startServer();
+    return raceInProcess((await server).folder, application, lock, isEach);
+  };
+  for (const application of applications) {
+    const isMissing = application.needs?.here() === false;
+    describe.skipIf(isMissing).concurrent(`the last ticket with ${application.client}`, () => {
+      test("the command finds 22 of 24 broken, as does running every interleaving", async ({
+        expect,
+      }) => {
+        const { status, stdout, stderr } = await raceByCommand(application);
+        expect(status, `${stderr}${stdout}`).toBe(1);
+        const reduced = countsOf(decodeRace(stdout));
+        expect(reduced).toMatchObject([{ broken: "22", orders: "24", undecided: null }]);
+        const each = await raceHere(application, false, true);
+        expect(each.runs).toBeGreaterThanOrEqual(24);
+        expect(each.counts).toEqual(reduced);
+      });
+
+      test("a row lock leaves 0 of 8 broken, with and without the reduction", async ({
+        expect,
+      }) => {
+        const { counts } = await raceHere(application, true, false);
+        expect(counts).toMatchObject([{ broken: "0", orders: "8", undecided: null }]);
+        expect((await raceHere(application, true, true)).counts).toEqual(counts);
+      });
+    });
+  }
+}
+
+function raceByCommand(application: Application) {
+  const flags = Object.entries(flagsOf(application, false)).flatMap(([name, values = []]) =>
+    [values].flat().flatMap((value) => [`--${name}`, value]),
+  );
+  const args = [inRoot("solver/yichus.mjs"), "race", ...flags, "--format", "json"];
+  if (!canSandbox()) args.push("--no-sandbox");
+  const options = { cwd: directoryOf(application) };
+  return new Promise<{ status: number | null; stdout: string; stderr: string }>((resolve) => {
+    const child = execFile(process.execPath, args, options, (_, stdout, stderr) =>
+      resolve({ status: child.exitCode, stdout, stderr }),
+    );
+  });
+}
+
+/** The command has no flag for `isEach`, which turns the reduction off. */
+async function raceInProcess(
+  folder: string,
+  application: Application,
+  lock: boolean,
+  isEach: boolean,
+) {
+  let runs = 0;
+  const race = await raceApplication(folder, settingsFromFlags(flagsOf(application, lock)), {
+    source: { path: application.directory, sha256: "0".repeat(64) },
+    directory: directoryOf(application),
+    levels: ["read committed"],
+    runsMax: 100,
+    isEach,
+    onRun: (_, count) => {
+      runs = count;
+    },
+  });
+  return { counts: countsOf(race), runs };
+}
+
+function flagsOf({ setup, serve, call }: Application, lock: boolean) {
+  return {
+    setup: setup ?? "psql -X -v ON_ERROR_STOP=1 -f ../schema.sql",
+    serve,
+    call: ["ana", "ben"].map(
+      (buyer) => `${buyer}: ${call?.(buyer, lock) ?? `POST /buy?buyer=${buyer}&lock=${lock}`}`,
+    ),
+    header: [],
+    rule: ["select count(*) <= 1 from orders"],
+  };
+}
+
+function directoryOf({ directory }: Application): string {
+  return path.join(import.meta.dirname, "applications", directory);
+}
+
+/** Leaves out the indexes of nodes, which depend on the search. */
+function countsOf({ levels }: Race) {
+  return levels.map(({ orders, broken, undecided, outcomes, notes }) => ({
+    orders,
+    broken,
+    undecided,
+    outcomes,
+    notes,
+  }));
+}

@@ -1,0 +1,16 @@
+import { test } from "vitest";
+import { programPackage } from "../../scripts/pack/program-package.ts";
+import { django, psql, rails } from "../../scripts/test-programs.ts";
+import { checkQuickStart } from "./check-quick-start.ts";
+
+test.for([
+  ["docs/race/node.md", psql],
+  ["docs/race/django.md", django],
+  ["docs/race/rails.md", rails],
+] as const)(
+  "%s works from the packed package and shows the real output",
+  async ([page, needs], { skip }) => {
+    skip(!needs.here(), `${needs.name} is not installed`);
+    checkQuickStart(await programPackage("yichus"), page);
+  },
+);
