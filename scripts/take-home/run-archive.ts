@@ -1,3 +1,4 @@
+import { commandLines } from "@receipts/astro/reading/command.ts";
 import { mayStartProcesses } from "@receipts/formats/engine/child-processes.ts";
 import { type Run, titleOf } from "@receipts/formats/engine/manifest.ts";
 import { needsPostgres, npmRequirements } from "@receipts/formats/site/run-requirements.ts";
@@ -12,7 +13,10 @@ import type { ProgramBuild } from "./program-build.ts";
 /** A run that is published: what it was given and what it gave. */
 type Shown = Outputs & { readonly materials: ReadonlyMap<string, Content> };
 
-/** Packs a run for npm: inputs, results, the packages that it requires, its manifest entry, its program's digest and `rerun` from `rerunProgram()`. */
+/**
+ * Packs a run for npm: inputs, results, the packages that it requires, its manifest entry, its program's digest and
+ * `rerun` from `rerunProgram()`.
+ */
 export function runArchive(
   run: Run,
   { materials, ...outputs }: Shown,
@@ -82,7 +86,7 @@ function readme(run: Run, version: string): string {
 This archive contains the run \`${run.id}\` of a published site. \`inputs/\` has its inputs and \`expected/\` its
 outputs. The command was:
 
-    ${run.command.join(" ")}
+    ${commandLines(run.command).join("\n    ")}
 
 To rerun it on any machine with Node 20 or newer and npm, download \`${packageFile}\` from \`programs/\` on
 the same site into the directory that has this archive, and run:

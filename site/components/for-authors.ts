@@ -1,5 +1,6 @@
 import Attempt from "./attempt.astro";
 import BalanceTable from "./balance-table.astro";
+import Command from "./command.astro";
 import Correction from "./correction.astro";
 import EscrowBands from "./escrow-bands.astro";
 import Excerpt from "./excerpt.astro";
@@ -35,6 +36,7 @@ import Workbench from "./workbench.astro";
 export const components = {
   Attempt,
   BalanceTable,
+  Command,
   Correction,
   EscrowBands,
   Excerpt,

@@ -102,8 +102,9 @@ export function lineNumbers(anchor: string): Transformer {
 }
 
 /** Returns the highlighting language for a file name. */
-export function codeLanguageOf(name: string): "sql" | "ts" | "plaintext" {
+export function codeLanguageOf(name: string): "sql" | "js" | "ts" | "plaintext" {
   if (name.endsWith(".sql")) return "sql";
+  if (name.endsWith(".cjs")) return "js";
   return name.endsWith(".ts") ? "ts" : "plaintext";
 }
 

@@ -227,6 +227,21 @@ test.for([
   expect(await page.locator(`dt:text-is("${term}") + dd`).textContent()).toMatch(sandbox);
 });
 
+test.for([
+  ["en", "Permission"],
+  ["ja", "権限"],
+] as const)(
+  "a run's page in %s names the permission to start processes",
+  async ([language, term]) => {
+    const page = await freshTab();
+    const permission = page.locator(`dt:text-is("${term}") + dd code`);
+    await page.goto(site.address(`${language}/runs/race/shop/last-ticket/`));
+    expect(await permission.allTextContents()).toEqual(["child-processes"]);
+    await page.goto(site.address(`${language}/runs/race/last-ticket/`));
+    expect(await permission.count()).toBe(0);
+  },
+);
+
 describe("the theme", () => {
   test("follows the system until a reader chooses, and keeps the choice", async () => {
     const page = await freshTab({ colorScheme: "dark" });

@@ -1,3 +1,5 @@
+import { execFileSync } from "node:child_process";
+import { decodeManifest } from "@receipts/formats/engine/manifest.ts";
 import type { Locator, Page } from "playwright-core";
 import { describe, expect, test } from "vitest";
 import { objectionsInBothColours } from "../../scripts/pages/axe.ts";
@@ -164,6 +166,26 @@ describe("the last ticket", () => {
     const moving = await counts("no-preference");
     expect(moving.shown).toEqual([0, 1, 2, 3, 4, 5, 6, 7, 8]);
     expect(moving.moves).not.toBe("none");
+  });
+});
+
+describe("the Node application", () => {
+  test("fails in as many interleavings as the SQL file, and can be played", async () => {
+    const { race, does, says } = raceIn(await open("en/demos/races/"), "shop/last-ticket");
+    expect(await race.locator("[data-part=fact]").textContent()).toContain(
+      `${committed.broken} of the ${committed.orders} interleavings`,
+    );
+    await does("clearest").press("Enter");
+    await expect.poll(() => says.textContent()).toBe("Sold twice. PostgreSQL reported no error.");
+  });
+
+  test.for(["en", "ja"])("ends the page in %s with the command of its run", async (language) => {
+    const page = await open(`${language}/demos/races/`);
+    const shown = await page.locator("h2:last-of-type ~ :last-child").textContent();
+    const words = execFileSync("sh", ["-c", `printf '%s\\n' ${shown}`], { encoding: "utf8" });
+    const { runs } = decodeManifest(builtBytes("deploy-manifest.json").toString());
+    const run = runs.find(({ id }) => id === "race/shop/last-ticket");
+    expect(words.trimEnd().split("\n")).toEqual(run?.command);
   });
 });
 

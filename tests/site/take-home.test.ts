@@ -16,6 +16,7 @@ import { archiveFile } from "@receipts/formats/site/take-home.ts";
 import { unpackTar } from "modern-tar";
 import { parse, walkSync } from "ultrahtml";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { hasBubblewrap } from "../../engine/runs/starting/bubblewrap.ts";
 import { base, builtBytes, dist } from "../support/built-site.ts";
 import { type SiteServer, serveSite } from "./support/static-server.ts";
 
@@ -69,6 +70,7 @@ test.for([
   ["admission/escrow", true],
   ["ledger/verify-clean", true],
   ["race/last-ticket", hasServer],
+  ["race/shop/last-ticket", hasServer && hasBubblewrap()],
 ] as const)("the line on the page of %s says: same bytes", async ([id, isPossible]) => {
   const { said, status } = await paste(lineOf(id));
   if (isPossible) expect(said.trimEnd().split("\n").at(-1)).toBe("same bytes");

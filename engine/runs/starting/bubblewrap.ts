@@ -90,17 +90,9 @@ function probeCommand(profile: Profile): readonly string[] {
   if (profile === "executable") return ["/bin/sh", "-c", ":"];
   const node = [process.execPath, "--version"];
   if (profile !== "child processes") return node;
-  return [
-    bubblewrapFile(),
-    "--dev-bind",
-    "/",
-    "/",
-    "--dev",
-    "/dev",
-    "--unshare-net",
-    "--",
-    ...node,
-  ];
+  // `--chmod` needs bubblewrap 0.5.
+  const mounts = ["--dev-bind", "/", "/", "--dev", "/dev", "--chmod", "1777", "/dev/shm"];
+  return [bubblewrapFile(), ...mounts, "--unshare-net", "--", ...node];
 }
 
 /**

@@ -14,7 +14,7 @@ export function checkChildProcesses(): void {
   const problem = bubblewrapProblem("child processes");
   if (problem === undefined) return;
   throw new Unavailable(
-    `${childProcesses} needs a bubblewrap that can start inside itself (${problem}). On Linux, install bubblewrap and allow unprivileged user namespaces`,
+    `${childProcesses} needs bubblewrap 0.5 or newer, able to start inside itself (${problem}). On Linux, install bubblewrap and allow unprivileged user namespaces`,
   );
 }
 
