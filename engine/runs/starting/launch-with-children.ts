@@ -1,6 +1,5 @@
 import { mkdirSync, symlinkSync } from "node:fs";
 import path from "node:path";
-import { childProcesses } from "@receipts/formats/engine/child-processes.ts";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { Unavailable } from "../requirements.ts";
 import { bubblewrapFile, bubblewrapProblem, inBubblewrap } from "./bubblewrap.ts";
@@ -14,7 +13,7 @@ export function checkChildProcesses(): void {
   const problem = bubblewrapProblem("child processes");
   if (problem === undefined) return;
   throw new Unavailable(
-    `${childProcesses} needs bubblewrap 0.5 or newer, able to start inside itself (${problem}). On Linux, install bubblewrap and allow unprivileged user namespaces`,
+    `cannot start processes without bubblewrap (${problem}). On Linux, install bubblewrap 0.5 or newer and allow nested user namespaces`,
   );
 }
 
