@@ -26,9 +26,16 @@ export function mountArguments({ hidden, readable, writable }: View): readonly s
   return [
     ...[...mounts]
       .sort(([left], [right]) => (left < right ? -1 : 1))
-      .flatMap(([file, mount]) => (mount === "--tmpfs" ? [mount, file] : [mount, file, file])),
+      .flatMap(([file, mount]) => argumentsOf(mount, file)),
     ...links.flatMap((link) => ["--symlink", readlinkSync(link), link]),
   ];
+}
+
+function argumentsOf(mount: Mount, file: string): readonly string[] {
+  if (mount === "--tmpfs") return [mount, file];
+  // bubblewrap would create the parents with mode 700, and under root a server runs as another user.
+  const parents = mount === "--ro-bind" ? ["--dir", path.dirname(file)] : [];
+  return [...parents, mount, file, file];
 }
 
 /** Returns the symbolic links that resolving an existing path passes through. */

@@ -148,6 +148,12 @@ describe.skipIf(!hasBubblewrap("child processes"))("where the system has bubblew
     expect(await asChild(`${inner} node -p '${script}'`)).toBe(String(user));
   });
 
+  test("other users can enter the directories above a provided PATH entry", async () => {
+    const top = tree({ "cache/server/bin/tool": "", "cache/server/lib/text": "" });
+    const script = `stat -c %a ${folder} ${top} ${top}/cache`;
+    expect(await asChild(script, { PATH: `${top}/cache/server/bin` })).toBe("755\n755\n755");
+  });
+
   test("a provided PATH entry is visible with its installation, read-only", async () => {
     const top = tree({
       "bin/tool": '#!/bin/sh\ncat "$(dirname "$0")/../lib/text"',
