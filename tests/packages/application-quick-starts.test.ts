@@ -1,10 +1,9 @@
 import { test } from "vitest";
 import { programPackage } from "../../scripts/pack/program-package.ts";
-import { django, psql, rails } from "../../scripts/test-programs.ts";
+import { django, rails } from "../../scripts/test-programs.ts";
 import { checkQuickStart } from "./check-quick-start.ts";
 
 test.for([
-  ["docs/race/node.md", psql],
   ["docs/race/django.md", django],
   ["docs/race/rails.md", rails],
 ] as const)(

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { enginePackage } from "../../scripts/pack/engine-package.ts";
 import { programPackage } from "../../scripts/pack/program-package.ts";
+import { psql } from "../../scripts/test-programs.ts";
 import { checkQuickStart, newReader } from "./check-quick-start.ts";
 import { codeBlocksOf } from "./code-blocks.ts";
 import { followGuide } from "./follow-guide.ts";
@@ -19,6 +20,11 @@ test.for(guides)(
       `docs/ja/${name}/quick-start.md`,
     ]);
   },
+);
+
+test.skipIf(!psql.here())(
+  "docs/race/node.md works from the packed package and shows the real output",
+  async () => checkQuickStart(await programPackage("yichus"), "docs/race/node.md"),
 );
 
 test.for([
