@@ -1,12 +1,12 @@
 import { execFile } from "node:child_process";
 import path from "node:path";
 import { decodeRace, type Race } from "@receipts/formats/solver/race.ts";
-import { afterAll, describe, test } from "vitest";
+import { describe, test } from "vitest";
 import { inRoot } from "../../scripts/paths.ts";
 import type { TestProgram } from "../../scripts/test-programs.ts";
 import { raceApplication } from "../../solver/race/application/race-application.ts";
 import { settingsFromFlags } from "../../solver/race/application/settings.ts";
-import { type Server, startServer } from "../../solver/race/server/start-server.ts";
+import { useServer } from "../../solver/race/server/use-server.ts";
 import { canSandbox } from "../support/can-sandbox.ts";
 
 /** A program in `applications/` that sells a ticket: it reads the stock, decrements it and inserts an order. */
@@ -28,12 +28,6 @@ export function serveModule(file: string): string {
 
 /** Defines the tests that race two buyers of the last ticket in each application. */
 export function testLastTicket(applications: readonly Application[]): void {
-  let server: Promise<Server> | undefined;
-  afterAll(async () => (await server)?.stop());
-  const raceHere = async (application: Application, lock: boolean, isEach: boolean) => {
-    server ??= startServer();
-    return raceInProcess((await server).folder, application, lock, isEach);
-  };
   for (const application of applications) {
     const isMissing = application.needs?.here() === false;
     describe.skipIf(isMissing).concurrent(`the last ticket with ${application.client}`, () => {
@@ -44,7 +38,7 @@ export function testLastTicket(applications: readonly Application[]): void {
         expect(status, `${stderr}${stdout}`).toBe(1);
         const reduced = countsOf(decodeRace(stdout));
         expect(reduced).toMatchObject([{ broken: "22", orders: "24", undecided: null }]);
-        const each = await raceHere(application, false, true);
+        const each = await raceInProcess(application, false, true);
         expect(each.runs).toBeGreaterThanOrEqual(24);
         expect(each.counts).toEqual(reduced);
       });
@@ -52,9 +46,9 @@ export function testLastTicket(applications: readonly Application[]): void {
       test("a row lock leaves 0 of 8 broken, with and without the reduction", async ({
         expect,
       }) => {
-        const { counts } = await raceHere(application, true, false);
+        const { counts } = await raceInProcess(application, true, false);
         expect(counts).toMatchObject([{ broken: "0", orders: "8", undecided: null }]);
-        expect((await raceHere(application, true, true)).counts).toEqual(counts);
+        expect((await raceInProcess(application, true, true)).counts).toEqual(counts);
       });
     });
   }
@@ -74,24 +68,21 @@ function raceByCommand(application: Application) {
   });
 }
 
-/** The command has no flag for `isEach`, which turns the reduction off. */
-async function raceInProcess(
-  folder: string,
-  application: Application,
-  lock: boolean,
-  isEach: boolean,
-) {
+/** `isEach` turns the reduction off. Each race has its own server, since races on one server do not overlap. */
+async function raceInProcess(application: Application, lock: boolean, isEach: boolean) {
   let runs = 0;
-  const race = await raceApplication(folder, settingsFromFlags(flagsOf(application, lock)), {
-    source: { path: application.directory, sha256: "0".repeat(64) },
-    directory: directoryOf(application),
-    levels: ["read committed"],
-    runsMax: 100,
-    isEach,
-    onRun: (_, count) => {
-      runs = count;
-    },
-  });
+  const race = await useServer((folder) =>
+    raceApplication(folder, settingsFromFlags(flagsOf(application, lock)), {
+      source: { path: application.directory, sha256: "0".repeat(64) },
+      directory: directoryOf(application),
+      levels: ["read committed"],
+      runsMax: 100,
+      isEach,
+      onRun: (_, count) => {
+        runs = count;
+      },
+    }),
+  );
   return { counts: countsOf(race), runs };
 }
 
