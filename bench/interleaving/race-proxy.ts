@@ -44,7 +44,7 @@ function checkout(lookups: number, logs: number): RaceOfCalls {
 }
 
 /** The serial runs with which a race through the proxy begins. They wait for silence after each statement. */
-const warmUps = 2;
+const warmUps = 3;
 
 /** Measures races whose statements go through the wire-protocol proxy. */
 export const raceProxyPart: Part = {

@@ -45,7 +45,10 @@ export function readInput(
   if (path === undefined) {
     if (given === undefined) throw new RaceProblem(nothingToRace);
     const settings = settingsFromFlags(flags);
-    const source = { path: "command line", sha256: digestOf(JSON.stringify(settings)) };
+    const source = {
+      path: settings.calls.map(({ name }) => name).join(", "),
+      sha256: digestOf(JSON.stringify(settings)),
+    };
     return { source, settings, directory: "." };
   }
   if (given !== undefined) {

@@ -6,7 +6,7 @@ import { columnKey, compareTurns, hasMore, hasParts, type Varying } from "./expl
 import { earlyReportRuns } from "./limits.ts";
 import { Undecided } from "./problem.ts";
 import { type RanOrder, runOrder, type TakenTurn } from "./run/run-order.ts";
-import type { Call } from "./run/side.ts";
+import type { Call, Ended } from "./run/side.ts";
 import { implicitAnswer, implicitText } from "./run/take-turn.ts";
 import type { World } from "./run/world.ts";
 import { sqlStateOf } from "./sql-state.ts";
@@ -30,6 +30,10 @@ export type LevelOptions = {
   readonly connectionsMax?: number;
   /** Called with the reasons when calls wait for ever. */
   readonly onStuck?: (why: readonly string[]) => void;
+  /** Called when an order contradicts the reduction, before that is dropped. */
+  readonly onSurprise?: () => void;
+  /** Returns the HTTP status or the exit code of a call, for the result. */
+  readonly statusOf?: (ended: Ended) => string;
   /** Called before every order. */
   readonly before?: (() => unknown) | undefined;
   /** Called after every order. */
@@ -122,6 +126,7 @@ async function explorePass(
     if (!(error instanceof Surprise || error instanceof NotReducible)) throw error;
     if (!progress.isReduced) throw error;
     if (error instanceof Surprise) {
+      options.onSurprise?.();
       progress.notes.add(
         `No interleaving was skipped, because the calls depend on each other outside the database: ${error.message}`,
       );
@@ -137,7 +142,7 @@ class NotReducible extends Error {}
 function runnerOf(
   world: World,
   calls: readonly Call[],
-  { level, judge, splits, before, onStuck, onRun, ...options }: PassOptions,
+  { level, judge, splits, before, onStuck, onRun, statusOf, ...options }: PassOptions,
   progress: Progress,
 ): Run {
   const { connectionsMax = Number.POSITIVE_INFINITY } = options;
@@ -155,7 +160,8 @@ function runnerOf(
     for (const turn of turns) for (const note of notesOn(turn, calls)) progress.notes.add(note);
     if (ran.stuck.length > 0) onStuck?.(ran.stuck);
     const broken = ran.stuck.length > 0 ? [] : [...(await judge(withoutImplicitCommits(ran)))];
-    const end = { broken, ends: ran.ended.map(endOf) };
+    const statuses = statusOf && ran.ended.map((each) => (each ? statusOf(each) : "waits"));
+    const end = { broken, ends: ran.ended.map(endOf), ...(statuses && { statuses }) };
     return { able, turns, end, doesRuleReadIds: world.marks.areIdsObserved };
   };
 }

@@ -85,14 +85,17 @@ function race(
     runsMax: options.runs,
     stopsAtFirst: options.first,
     onRun: (level: Level, runs: number) => progress(`${level}: ${runs} interleavings run`),
-    // With --expect, a violation is not a failure.
-    onViolation:
-      options.expect === undefined
-        ? (sofar: Race) => error(`${raceText(sofar, width)}\n`)
-        : undefined,
   };
-  if ("file" in input)
-    return useServer((folder) => raceFile(folder, input.file, { ...common, logs }));
+  // With --expect, a violation is not a failure.
+  const warn = options.expect === undefined ? error : undefined;
+  if ("file" in input) {
+    const onViolation = warn && ((sofar: Race) => warn(`${raceText(sofar, width)}\n`));
+    return useServer((folder) => raceFile(folder, input.file, { ...common, logs, onViolation }));
+  }
+  const unsaid = [
+    "An interleaving fails. Counting the others; pass --first to stop at this point.\n",
+  ];
+  const onViolation = () => unsaid.splice(0).forEach((text) => void warn?.(text));
   const { settings, directory } = input;
   const all = {
     ...settings,
@@ -100,7 +103,8 @@ function race(
     restart: settings.restart || options.restart,
   };
   return useServer(
-    (folder) => raceApplication(folder, all, { ...common, directory, onStage: progress }),
+    (folder) =>
+      raceApplication(folder, all, { ...common, directory, onStage: progress, onViolation }),
     isSandboxed() ? sandboxTemporary : undefined,
   );
 }

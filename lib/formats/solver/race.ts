@@ -36,6 +36,8 @@ const end = z.strictObject({
   broken: z.array(place),
   /** For each transaction: `ok`, the SQLSTATE that ended it, or `waits` where it waits for ever. */
   ends: z.array(z.string()),
+  /** For each call of an application: its HTTP status or exit code, such as `HTTP 409`. */
+  statuses: z.optional(z.array(z.string())),
 });
 
 /** Orders that end alike. */

@@ -52,8 +52,8 @@ test("each isolation level applies to the connections that the application alrea
 test("a pass without a rule names the statuses, the columns that vary and the state that was not raced", async () => {
   const found = await race("locked");
   expect(counts(found)).toEqual(["0 of 8"]);
+  expect(raceText(found, 100)).toContain("4: every rule holds (ana: HTTP 201, ben: HTTP 409)");
   expect(found.levels[0]?.notes).toEqual([
-    "The calls ended with ana: HTTP 201, HTTP 409; ben: HTTP 201, HTTP 409.",
     "These columns differ between runs, and were not compared with serial orders: orders.token.",
     expect.stringContaining("Only the database was reset and raced."),
   ]);
@@ -69,13 +69,49 @@ test("without a rule, statuses that match no serial order fail the race, and a r
 
 test.for([
   ["register", [], false, "ana failed: 23505, unique violation; no serial order has this error"],
-  ["fragile", [soldOnce], false, "ana failed: HTTP 503; no serial order has this error"],
-  ["crash", [soldOnce], false, "ana failed: no response; no serial order has this error"],
+  [
+    "fragile",
+    [soldOnce],
+    false,
+    "ana failed; no serial order has this error (ana: HTTP 503, ben: HTTP 200)",
+  ],
+  ["crash", [soldOnce], false, "no serial order has this error (ana: no response, ben: HTTP 200)"],
   ["early", [soldOnce], false, "BROKEN in 22 of 24"],
 ] as const)("/%s with the rules %j is reported", async ([route, rule, isPass, expected]) => {
   const found = await race(route, { rule });
   expect(raceText(found, 100)).toContain(expected);
   expect(passes(found)).toBe(isPass);
+});
+
+test("a pass names a call that never wrote, and a failure in a serial order says so", async () => {
+  const call = ["ana: POST /locked", "ben: POST /read"];
+  expect(raceText(await race("", { call }), 100)).toContain("Note: ben wrote to no table");
+  const broken = await race("", { call, rule: ["select count(*) = 0 from orders"] });
+  expect(raceText(broken, 100)).toContain("Note: The interleaving shown is serial");
+});
+
+test.for([
+  ["expiring/users", ["22 of 24"], "took no step"],
+  ["expiring/stock", [expect.stringContaining("is not deterministic")], "housekeeping"],
+  ["polling/users", ["22 of 24"], "took no step"],
+  ["polling/stock", [expect.stringContaining("on its own")], "housekeeping"],
+] as const)(
+  "a query at varying times, in /%s, is tolerated only if no call writes to its table",
+  async ([route, expected, note]) => {
+    const found = await race(route, { rule: [soldOnce] });
+    expect(counts(found)).toEqual(expected);
+    expect(found.levels[0]?.notes?.join()).toContain(note);
+  },
+);
+
+test("a table that seemed constant is raced again once some interleaving writes to it", async () => {
+  const found = await race("rare/users", {
+    rule: ["select count(*) <= 1 from flags"],
+  });
+  const each = await race("rare", { rule: ["select count(*) <= 1 from flags"] });
+  expect(found.levels[0]?.notes?.join()).toContain("took no step");
+  expect(counts(found)).toEqual(counts(each));
+  expect(passes(found)).toBe(false);
 });
 
 test("requests carry their method, path, headers and body", async () => {
@@ -101,9 +137,15 @@ test.for([
   [
     "forbidden",
     {},
-    "ana fails in every interleaving, so nothing was tested. It last ended with HTTP 403 (status 403).",
+    "ana fails or is redirected in every interleaving, so nothing was tested. It last ended with HTTP 403 (status 403).",
   ],
-  ["redirect", {}, "No call changes a table in any interleaving, so nothing was tested."],
+  ["read", {}, "No call writes to a table in any interleaving, so nothing was tested."],
+  [
+    "",
+    { call: ["ana: POST /locked", "ben: POST /redirect"] },
+    "ben fails or is redirected in every",
+  ],
+  ["", { serve: undefined, call: ["ana: $ true", "ben: $ true"] }, "has no tables after the setup"],
   ["missing", {}, /^ana sent no statement to the race's database.*HTTP 404/],
   [
     "buy",

@@ -1,7 +1,6 @@
 import { changesOf } from "../explore/changes.ts";
 import { columnKey, type Varying } from "../explore/varying.ts";
 import type { Judge } from "../race-level.ts";
-import { statusesNote } from "../report/notes.ts";
 import type { RanOrder, TakenTurn } from "../run/run-order.ts";
 import type { Schema } from "../run/schema.ts";
 import type { Ended } from "../run/side.ts";
@@ -12,28 +11,18 @@ export type Coverage = {
   readonly watched: (judge: Judge) => Judge;
   /** Returns why a pass would mean nothing. */
   readonly emptiness: () => string | undefined;
-  /** Returns whether an order has run to its end. */
-  readonly hasRun: () => boolean;
-  /** Lists the statuses of each call. */
-  readonly note: () => string;
+  /** Names the calls that never wrote. Some APIs reject a request with the status 200. */
+  readonly notes: () => readonly string[];
 };
 
 export function watchCoverage(calls: readonly ApplicationCall[]): Coverage {
-  const ends = calls.map(() => new Set<string>());
-  const succeeded = new Set<number>();
-  let hasWritten = false;
+  const seen = calls.map((call) => ({ call, statuses: new Set<number>(), hasWritten: false }));
   const record = ({ ended, turns }: RanOrder) => {
-    for (const [who, end] of ended.entries()) {
-      if (end !== undefined) ends[who]?.add(wordsOf(end));
-      if (end?.ok === true && statusOf(end.returned) < 400) succeeded.add(who);
+    for (const [who, each] of seen.entries()) {
+      const end = ended[who];
+      if (end?.ok === true) each.statuses.add(statusOf(end.returned));
+      each.hasWritten ||= turns.some((turn) => writes(turn, who));
     }
-    hasWritten ||= turns.some(writes);
-  };
-  const note = () => {
-    const lists = calls.map(
-      ({ name }, who) => `${name}: ${[...(ends[who] ?? [])].sort().join(", ")}`,
-    );
-    return `${statusesNote} ${lists.join("; ")}.`;
   };
   return {
     watched: (judge) => (ran) => {
@@ -41,15 +30,23 @@ export function watchCoverage(calls: readonly ApplicationCall[]): Coverage {
       return judge(ran);
     },
     emptiness: () => {
-      const failing = calls.find((_, who) => !succeeded.has(who));
-      if (failing !== undefined) {
-        return `${failing.name} fails in every interleaving, so nothing was tested. It last ended with ${failing.lastEnd()}`;
+      // A redirect without a write is how a login page rejects a request.
+      const { call } =
+        seen.find(({ statuses, hasWritten }) =>
+          [...statuses].every((status) => status >= (hasWritten ? 400 : 300)),
+        ) ?? {};
+      if (call !== undefined) {
+        return `${call.name} fails or is redirected in every interleaving, so nothing was tested. It last ended with ${call.lastEnd()}`;
       }
-      if (hasWritten) return undefined;
-      return `No call changes a table in any interleaving, so nothing was tested. Check that the requests are authenticated and valid. ${note()}`;
+      if (seen.some(({ hasWritten }) => hasWritten)) return undefined;
+      return `No call writes to a table in any interleaving, so nothing was tested. ${calls[0]?.name} last ended with ${calls[0]?.lastEnd()}`;
     },
-    hasRun: () => ends.some(({ size }) => size > 0),
-    note,
+    notes: () =>
+      seen.flatMap(({ call, hasWritten }) =>
+        hasWritten
+          ? []
+          : `${call.name} wrote to no table in any interleaving. If it should, check that its request is accepted.`,
+      ),
   };
 }
 
@@ -71,19 +68,22 @@ export function maskedColumnsNote(
 }
 
 /** A command tag shows a write that changes no value, and the rows show one that a function makes. */
-function writes({ answers, seen }: TakenTurn): boolean {
+function writes({ answers, seen }: TakenTurn, who: number): boolean {
   const tag = /^(?:INSERT \d+|UPDATE|DELETE|MERGE) [1-9]/;
   const { before = [], after = [] } = seen?.committed ?? {};
+  const own = answers.filter(([whose]) => whose === who);
   return (
-    answers.some(([, answer]) => "done" in answer && tag.test(answer.done)) ||
-    after.some(
-      (rows, at) =>
-        rows !== before[at] && Object.values(changesOf(before[at], rows)).flat().length > 0,
-    )
+    own.some(([, answer]) => "done" in answer && tag.test(answer.done)) ||
+    (own.length > 0 &&
+      after.some(
+        (rows, at) =>
+          rows !== before[at] && Object.values(changesOf(before[at], rows)).flat().length > 0,
+      ))
   );
 }
 
-function wordsOf(end: Ended): string {
+/** Returns how a call ended, such as `HTTP 409` or `exit code 0`. */
+export function statusText(end: Ended): string {
   if (!end.ok) return end.thrown instanceof Error ? end.thrown.message : String(end.thrown);
   const status = statusOf(end.returned);
   return status === 0 ? "exit code 0" : `HTTP ${status}`;

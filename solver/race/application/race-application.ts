@@ -4,7 +4,8 @@ import { rulesJudge } from "../file/rules.ts";
 import { computingMsMax, watchMs } from "../limits.ts";
 import { RaceProblem } from "../problem.ts";
 import type { Port } from "../proxy/listen.ts";
-import { type Proxied, type ProxiedOptions, raceThroughProxy } from "../proxy/proxied-race.ts";
+import { type Proxied, raceThroughProxy } from "../proxy/proxied-race.ts";
+import type { ProxiedOptions } from "../proxy/racing.ts";
 import { untilSilent } from "../proxy/silence.ts";
 import { makeSwitchboard, openPort, type Switchboard } from "../proxy/switchboard.ts";
 import type { Judge } from "../race-level.ts";
@@ -22,14 +23,16 @@ import {
   withErrorRule,
 } from "../serial.ts";
 import { type ApplicationCall, commandCall, requestCall } from "./callers.ts";
-import { maskedColumnsNote, watchCoverage } from "./coverage.ts";
+import { maskedColumnsNote, statusText, watchCoverage } from "./coverage.ts";
 import { environmentOf } from "./environment.ts";
 import { makeProcesses } from "./processes.ts";
 import { runSetup } from "./run-setup.ts";
 import { unreachableHint } from "./sandbox.ts";
 import type { Settings } from "./settings.ts";
 
-export type ApplicationOptions = Omit<FileOptions, "logs"> & {
+export type ApplicationOptions = Omit<FileOptions, "logs" | "onViolation"> & {
+  /** Called when an order is broken and the race goes on. */
+  readonly onViolation?: (() => void) | undefined;
   /** The working directory of the commands. */
   readonly directory: string;
   /** How long the idle application is watched. Tests shorten it. */
@@ -101,6 +104,7 @@ function proxyOptions(
 ): Omit<ProxiedOptions, "watchMs"> {
   return {
     works: calls,
+    areSeparate: true,
     logs,
     before: async (unfinished, reset) => {
       const stopping = calls.filter(({ name }) => restart || unfinished.includes(name));
@@ -124,7 +128,7 @@ async function raceLevels(
   { title, rules }: Settings,
   options: ApplicationOptions,
 ): Promise<Race> {
-  const { source, levels, onRun, onViolation, runsMax, stopsAtFirst, isEach = false } = options;
+  const { source, levels, onRun, runsMax, stopsAtFirst, isEach = false } = options;
   const { world, before } = proxied;
   const varying: Varying = { columns: new Set(), places: new Set() };
   const transactions = calls.map(({ name }) => name);
@@ -139,7 +143,6 @@ async function raceLevels(
     return rules.length > 0 ? withErrorRule(written) : withDefaultRules(written);
   };
   const explored = [];
-  let isReported = false;
   for (const level of levels) {
     const coverage = watchCoverage(calls);
     const own = judgeOf(proxied, rules, { level, varying, before, comparesResults: true });
@@ -151,23 +154,20 @@ async function raceLevels(
       level,
       varying,
       before,
+      statusOf: statusText,
       judge: coverage.watched(own.judge),
       onStuck: (why) => why.forEach((each) => void stuck.add(`${each}.`)),
       onRun: (runs) => onRun?.(level, runs),
-      onViolation: (sofar) => {
-        if (!isReported) onViolation?.(write([{ level, ...sofar }]));
-        isReported = true;
-      },
+      onViolation: options.onViolation,
     });
     const isPass = passes(write([{ level, ...found }]));
     const emptiness = isPass ? coverage.emptiness() : undefined;
     if (emptiness !== undefined)
       throw new RaceProblem(`${emptiness}${notesText(found.notes ?? [])}`.trimEnd());
     const notes = [
-      ...(coverage.hasRun() ? [coverage.note()] : []),
       ...[...stuck].sort(),
       ...(found.notes ?? []),
-      ...(isPass ? [...own.notes(), outsideNote] : []),
+      ...(isPass ? [...coverage.notes(), ...own.notes(), outsideNote] : []),
     ];
     explored.push({ level, ...found, notes });
     if (found.isBroken && stopsAtFirst === true) break;

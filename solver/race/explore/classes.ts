@@ -218,5 +218,5 @@ function recordEnd(exploration: Exploration, state: State, ran: Ran): void {
 /** Leaves out the messages of rules and exceptions, which may contain random values. */
 function verdictOf(end: RaceEnd): string {
   const ends = end.ends.map((each) => (/^(?:ok|waits|[0-9A-Z]{5})$/.test(each) ? each : "threw"));
-  return `${isBroken(end)} ${ends.join()}`;
+  return `${isBroken(end)} ${ends.join()} ${end.statuses}`;
 }

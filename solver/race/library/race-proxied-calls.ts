@@ -36,6 +36,7 @@ export function raceProxiedCalls(
       works,
       logs,
       watchMs: watchMs.library,
+      areSeparate: false,
       before: ([unfinished]: readonly string[]) => {
         if (unfinished === undefined) return asked.before?.();
         throw new Undecided(`${unfinished} did not finish after its interleaving had ended`);

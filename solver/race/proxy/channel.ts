@@ -48,6 +48,8 @@ export const noTransaction: Transaction = {
 /** What a connection needs from the race. */
 export type Router = {
   readonly level: () => RaceLevel["level"];
+  /** Collects the isolation levels that clients ask for. */
+  readonly ownLevels: Set<string>;
   readonly classify: Classify;
   /** Resolves when a visible statement has had its turn. Returns `undefined` if it is to run at once. */
   readonly schedule: (

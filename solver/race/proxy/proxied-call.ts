@@ -37,12 +37,12 @@ export type WorkContext = {
 
 /** How the calls of a race are watched, and what that has shown. */
 export type Pace = {
-  /** Whether to wait for silence after each statement, in case a call sends another beside it or after its end. */
-  isCareful: boolean;
+  /** When to wait for silence, in case a call sends a statement beside another or after its end. */
+  waits: "never" | "after the end" | "always";
   /** The names of the calls that did so. */
   readonly parallel: Set<string>;
   readonly late: Set<string>;
-  /** The shapes of the statements that were scheduled while being careful. */
+  /** The shapes of the statements that were scheduled after a wait for silence. */
   readonly shapes: Set<string>;
   /** Resolves when the calls that were started before have reached their first statement. */
   started: Promise<void>;
@@ -62,6 +62,15 @@ type Progress = {
 
 /** How often a waiting call checks its limits, and the longest wait for silence. */
 const tickMs = 1000;
+
+export function makePace(): Pace {
+  const sightings = {
+    parallel: new Set<string>(),
+    late: new Set<string>(),
+    shapes: new Set<string>(),
+  };
+  return { waits: "always", started: Promise.resolve(), ...sightings };
+}
 
 /**
  * Returns a call for the scheduler. Only one call is at work at a time, from its start or an answer until its next
@@ -172,12 +181,15 @@ async function untilRest(progress: Progress): Promise<void> {
   const { board, pace, work, caller } = progress;
   const open = () => caller.arrivals.length + progress.unanswered;
   const isAtRest = () => open() > 0 || isOver(progress);
+  let isCareful: boolean;
   do {
     await until(progress, isAtRest);
-    if (pace.isCareful && !isDraining(board)) await untilSilent(board, work.isComputing, tickMs);
+    isCareful =
+      pace.waits === "always" || (pace.waits !== "never" && progress.result !== undefined);
+    if (isCareful && !isDraining(board)) await untilSilent(board, work.isComputing, tickMs);
   } while (!isAtRest());
   const [first, second] = caller.arrivals;
-  if (!pace.isCareful) {
+  if (!isCareful) {
     if (second !== undefined && !isDraining(board)) fail(board, new Stray(work.name, second.text));
     return;
   }

@@ -168,7 +168,9 @@ test("the isolation option outlasts RESET ALL, and yields to the level that a cl
     race({ isolation: "serializable", calls: both(buying({ first: [text, "begin"] })) });
   expect(counts(await after("reset all"))).toEqual(["0 of 24"]);
   const own = "set session characteristics as transaction isolation level read committed";
-  expect(counts(await after(own))).toEqual(["22 of 24"]);
+  const overridden = await after(own);
+  expect(counts(overridden)).toEqual(["22 of 24"]);
+  expect(notes(overridden).join()).toContain("(read committed), which overrides serializable");
 });
 
 async function wireCalls(work: (client: WireClient, name: string) => Promise<unknown>) {
@@ -364,14 +366,20 @@ test("a statement from a background job between the calls leaves the race undeci
   ]);
 });
 
-test("a cache that the first run fills is named in a note", async () => {
-  const cache = new Map<string, unknown>();
-  const calls = both(async (pool) => {
-    if (!cache.has("other")) cache.set("other", await pool.query("table other"));
-    await pool.query("table stock");
-  });
-  expect(notes(await race({ calls })).join()).toContain("sent other statements in the second run");
-});
+test.for([
+  ["stock", [expect.stringContaining("ana sent other statements in the first run")]],
+  ["other", []],
+] as const)(
+  "a cache of the table %s has a note only if a call writes to that table",
+  async ([table, expected]) => {
+    const cache = new Map<string, unknown>();
+    const calls = both(async (pool) => {
+      if (!cache.has(table)) cache.set(table, await pool.query(`table ${table}`));
+      await pool.query("update stock set n = 0");
+    });
+    expect(notes(await race({ calls }))).toEqual(expected);
+  },
+);
 
 test.for([
   ["a wrong password", { password: "wrong" }, "28P01"],

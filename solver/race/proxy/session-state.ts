@@ -13,8 +13,11 @@ export async function applyLevel(channel: Channel): Promise<void> {
 
 /** Records the settings that a statement or a startup parameter may have changed. */
 export function noteSettings(channel: Channel, text: string): void {
-  if (!/timeout|default_transaction_isolation|characteristics|reset|discard/i.test(text)) return;
+  if (!/timeout|isolation|reset|discard/i.test(text)) return;
   const bare = bareText(text);
+  const level = namesLevel.exec(text)?.[1]?.toLowerCase().replace(/\W+/, " ");
+  // PostgreSQL treats READ UNCOMMITTED as READ COMMITTED.
+  if (level !== undefined) channel.router.ownLevels.add(level.replace("uncommitted", "committed"));
   // A timeout of 0 is none.
   for (const hazard of hazardsIn(text.replace(/\w+_timeout\W+(?:to\W+)?0\b/gi, ""), new Map())) {
     if (hazard.endsWith("timeout")) channel.session.timeouts.add(hazard);
@@ -23,6 +26,9 @@ export function noteSettings(channel: Channel, text: string): void {
     channel.level = undefined;
   } else if (setsLevel.test(text)) channel.level = "own";
 }
+
+const namesLevel =
+  /isolation\W+(?:level\W+|to\W+)?(read\W+\w*committed|repeatable\W+read|serializable)/i;
 
 const setsLevel =
   /default_transaction_isolation\W+(?:to\W+)?(?:read|repeatable|serializable)|\bcharacteristics\b[^;]*\bisolation\b/i;
@@ -86,8 +92,9 @@ export async function holdsAdvisoryLock({ upstream, hasTakenTurns }: Channel): P
 export async function resetSession(channel: Channel): Promise<void> {
   const { upstream, transaction, isUsed, hasTakenTurns, level, router } = channel;
   const isStale = level !== "own" && level !== router.level();
-  if (!isUsed && !isStale) return;
   const { opening } = transaction;
+  // A transaction that has taken no turn may still have locked constant tables.
+  if (!isUsed && !isStale && opening === undefined) return;
   const texts = [
     ...(opening === undefined ? [] : ["rollback"]),
     ...(isStale ? [`set default_transaction_isolation = '${router.level()}'`] : []),

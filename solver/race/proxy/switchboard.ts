@@ -44,6 +44,8 @@ export type Switchboard = {
   onOutside: ((text: string) => void) | undefined;
   /** The shapes of the queries that the application sends on its own. They take no turn. */
   readonly polled: Set<string>;
+  /** The isolation levels that the application has asked for itself. */
+  readonly ownLevels: Set<string>;
   callers: readonly Caller[];
   /** Whether the last order ended before its calls did. Their further statements fail. */
   isDraining: boolean;
@@ -57,13 +59,13 @@ export type Switchboard = {
 
 /** A statement that came while its call was not expected to send one. */
 export class Stray extends Undecided {
-  readonly shape: string;
+  readonly text: string;
 
   constructor(who: string, text: string) {
     super(
       `${who} sent a statement on its own, as from a timer, a poller or a background job: ${shapeOf(text)}`,
     );
-    this.shape = shapeOf(text);
+    this.text = text;
   }
 }
 
@@ -75,6 +77,7 @@ export function makeSwitchboard(place: DatabaseAddress): Switchboard {
     classify: classifierOf(),
     onOutside: () => undefined,
     polled: new Set(),
+    ownLevels: new Set(),
     callers: [],
     isDraining: false,
     isShared: false,
@@ -129,6 +132,7 @@ export function isDraining(board: Switchboard): boolean {
 function routerOf(board: Switchboard): Router {
   return {
     level: () => board.level,
+    ownLevels: board.ownLevels,
     classify: (text) => board.classify(text),
     schedule: (channel, statement) => {
       channel.isAside = true;

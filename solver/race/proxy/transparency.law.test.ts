@@ -104,7 +104,14 @@ test("a client whose statements are scheduled receives the same replies as from 
   let script: readonly Exchange[] = [];
   const start = async () => play(await connectWire(new URL(urlOf(port, place.database))), script);
   const works = [{ name: "ana", start, isComputing: () => false, disconnects: true }];
-  const options = { works, watchMs: 0, before: () => undefined, silent: () => "", resetHint: "" };
+  const options = {
+    works,
+    watchMs: 0,
+    areSeparate: true,
+    before: () => undefined,
+    silent: () => "",
+    resetHint: "",
+  };
   await raceThroughProxy(board, options, async ({ world, calls, before }) => {
     const law = fc.asyncProperty(
       fc.array(exchanges, { minLength: 1, maxLength: 6 }),

@@ -30,10 +30,13 @@ const nameBytesMax = 63;
 
 const cachedMax = 1000;
 
-/** Returns a classifier for the statements on a schema. Before the schema is known, every query is visible. */
-export function classifierOf(schema?: Schema): Classify {
-  const relations = [...(schema?.relations.values() ?? [])].flatMap(
-    ({ name }) => namesIn(name).at(-1) ?? [],
+/**
+ * Returns a classifier for the statements on a schema. Before the schema is known, every query is visible.
+ * The tables in `constant` count as catalogs.
+ */
+export function classifierOf(schema?: Schema, constant: ReadonlySet<number> = new Set()): Classify {
+  const relations = [...(schema?.relations ?? [])].flatMap(([oid, { name }]) =>
+    constant.has(oid) ? [] : (namesIn(name).at(-1) ?? []),
   );
   const functions = schema?.code.functions ?? new Map();
   const known = new Set([...relations, ...functions.keys()]);

@@ -35,10 +35,10 @@ function isNowDecided(before: RaceLevel, now: RaceLevel): boolean {
 /** Renders a level's counts with the names of transactions and rules. */
 function countsOf(race: Race, { orders, broken, outcomes, undecided }: RaceLevel): string {
   if (orders === null) return `no counts (${undecided})`;
-  const ends = outcomes.map(({ ends: each, broken: rules, orders: number }) => {
+  const ends = outcomes.map(({ ends: each, broken: rules, orders: number, statuses }) => {
     const who = race.transactions.map((name, at) => `${name} ${each[at]}`).join(", ");
     const what = rules.map((rule) => `, "${race.rules[rule]?.name}" broken`).join("");
-    return `${number}: ${who}${what}`;
+    return `${number}: ${who}${statuses === undefined ? "" : ` (${statuses.join(", ")})`}${what}`;
   });
   return `${broken} of ${orders} interleavings broken (${ends.sort().join("; ")})`;
 }

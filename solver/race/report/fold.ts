@@ -1,5 +1,6 @@
 import type { Race } from "@receipts/formats/solver/race.ts";
 import { committedTables, type WalkedTurn } from "@receipts/formats/solver/race-walk.ts";
+import { bareText } from "../run/sql-text.ts";
 
 /** A turn of a trace, or consecutive turns that are left out. `number` is that of the last one, from 1. */
 export type Shown =
@@ -21,7 +22,8 @@ type Access = {
 /**
  * Folds the turns of a long trace that do not conflict with another transaction. A table is contested when one
  * transaction reads it and another writes it, or when a statement on it waits or fails. A result has no
- * footprints, so the tables come from the SQL text and the committed changes. A turn that names no table stays.
+ * footprints, so the tables come from the SQL text and the committed changes. A turn that names no table stays,
+ * unless it only reads: an application's result lists only the tables that change.
  */
 export function foldTurns(race: Race, turns: readonly WalkedTurn[]): readonly Shown[] {
   const all = turns.map((turn, at) => ({ number: at + 1, turn }));
@@ -44,7 +46,7 @@ export function foldTurns(race: Race, turns: readonly WalkedTurn[]): readonly Sh
     const isKept =
       isEventful(turn) ||
       turn.statement.begin !== undefined ||
-      named.length === 0 ||
+      (named.length === 0 && !isPlainRead(turn.statement.text)) ||
       [...named, ...writes].some((name) => contested.has(name));
     const last = shown.at(-1);
     if (isKept) shown.push({ number, turn });
@@ -52,6 +54,11 @@ export function foldTurns(race: Race, turns: readonly WalkedTurn[]): readonly Sh
     else shown.splice(-1, 1, { number, folded: [...last.folded, turn] });
   }
   return shown;
+}
+
+function isPlainRead(text: string): boolean {
+  const bare = bareText(text);
+  return /^\(*select\b.*\bfrom\b/s.test(bare) && !/\b(?:update|share)\b|advisory/.test(bare);
 }
 
 /** Returns whether a turn waits, fails or unblocks another transaction. */

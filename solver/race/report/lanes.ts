@@ -1,6 +1,7 @@
 import type { RaceAnswer, RaceValue } from "@receipts/formats/solver/race.ts";
 import type { WalkedTurn } from "@receipts/formats/solver/race-walk.ts";
 import { isStep } from "../step-text.ts";
+import { shortValue, statementWords } from "./abridge.ts";
 import type { Shown } from "./fold.ts";
 import { answerWords } from "./words.ts";
 
@@ -65,12 +66,14 @@ function linesOf({ who, statement, answers, waits }: WalkedTurn, whose: number):
   const { begin, text, parameters = [] } = statement;
   if (isStep(text)) return [text.replace("-- ", "")];
   const values = parameters.map((value, at) => `$${at + 1} = ${parameterWords(value)}`).join(", ");
-  const sent = `${begin === undefined ? "" : `${begin}; `}${text}`.replace(/\s+/g, " ");
+  const sent = statementWords(`${begin === undefined ? "" : `${begin}; `}${text}`);
   return [sent, ...(values === "" ? [] : [`  ${values}`]), ...told, ...(waits ? ["→ waits"] : [])];
 }
 
 function parameterWords(value: RaceValue): string {
-  return typeof value === "object" && value !== null ? "(varies)" : JSON.stringify(value);
+  return typeof value === "object" && value !== null
+    ? "(varies)"
+    : shortValue(JSON.stringify(value));
 }
 
 /** Returns the lines of one transaction in a turn or a fold. */

@@ -1,10 +1,8 @@
 import type { Race } from "@receipts/formats/solver/race.ts";
+import { isBroken } from "@receipts/formats/solver/race-walk.ts";
 import { isListen } from "../file/statements.ts";
 import { serialRule } from "../serial.ts";
 import { isSqlState } from "../sql-state.ts";
-
-/** The start of the note that lists the HTTP statuses and exit codes of an application's calls. */
-export const statusesNote = "The calls ended with";
 
 /** Returns what a reader needs to know to interpret the counts of a result. */
 export function notesOf({ transactions, rules, levels, statements }: Race): readonly string[] {
@@ -17,8 +15,17 @@ export function notesOf({ transactions, rules, levels, statements }: Race): read
     notes.push("LISTEN is not explored: a race delivers no notifications.");
   }
   const own = levels.flatMap((level) => level.notes ?? []);
+  const isApplication = outcomes.some(({ statuses }) => statuses !== undefined);
+  const { clearest = [] } = outcomes.find(isBroken) ?? {};
+  if (
+    isApplication &&
+    clearest.filter((who, at) => who !== clearest[at - 1]).length === transactions.length
+  ) {
+    notes.push(
+      "The interleaving shown is serial, so this failure needs no concurrency. Check the setup and the rule.",
+    );
+  }
   // The query results of an application are not compared.
-  const isApplication = own.some((note) => note.startsWith(statusesNote));
   if (
     !isApplication &&
     outcomes.some(({ broken }) => broken.some((rule) => rules[rule]?.name === serialRule))

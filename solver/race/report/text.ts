@@ -81,7 +81,10 @@ function levelText(race: Race, found: RaceLevel, isStrict: boolean): string {
 }
 
 /** Renders an outcome, such as `22: "one ticket is sold once" is broken`. */
-function outcomeText({ transactions, rules }: Race, { orders, broken, ends }: RaceOutcome): string {
+function outcomeText(
+  { transactions, rules }: Race,
+  { orders, broken, ends, statuses }: RaceOutcome,
+): string {
   const named = broken.filter((rule) => rules[rule]?.name !== errorRule);
   const rulesBroken = named.map((rule) => `${ruleLabel(rules[rule])} is broken`);
   const others = ends.flatMap((end, who) => {
@@ -89,11 +92,13 @@ function outcomeText({ transactions, rules }: Race, { orders, broken, ends }: Ra
     const name = transactions[who];
     if (end === "waits") return [`${name} is blocked forever`];
     if (isSqlState(end)) return [`${name} ${refusalWords(end)}`];
-    const isProcess = /^(?:HTTP \d+|exit code \d+|signal SIG\w+|no response)$/.test(end);
-    return [`${name} ${isProcess ? "failed" : "threw"}: ${end}`];
+    if (statuses === undefined) return [`${name} threw: ${end}`];
+    return [`${name} failed${broken.length === 0 ? ", as in a serial order" : ""}`];
   });
   const unexpected = named.length < broken.length ? ["no serial order has this error"] : [];
   const told = [...rulesBroken, ...others, ...unexpected].join("; ");
+  const each = statuses?.map((status, who) => `${transactions[who]}: ${status}`).join(", ");
+  if (each !== undefined) return `${orders ?? "found"}: ${told || "every rule holds"} (${each})`;
   return `${orders ?? "found"}: ${told === "" ? "all commit, every rule holds" : told}`;
 }
 

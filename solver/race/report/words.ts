@@ -1,5 +1,6 @@
 import type { RaceAnswer, RaceValue } from "@receipts/formats/solver/race.ts";
 import type { ErrorCount } from "../result/errors.ts";
+import { columnsMax, valueWords } from "./abridge.ts";
 
 /** The meanings of the SQLSTATEs that are common in races. */
 const refusals: Readonly<Record<string, string>> = {
@@ -41,12 +42,17 @@ export function answerWords(answer: RaceAnswer): string {
   return [...told, ...(more > 0 ? [`${more} more rows`] : [])].join("; ");
 }
 
-/** Renders a row as `id 1, stock 0`. */
-export function rowWords(columns: readonly string[], row: readonly RaceValue[]): string {
-  return columns.map((column, at) => `${column} ${valueWords(row[at] ?? null)}`).join(", ");
-}
-
-function valueWords(value: RaceValue): string {
-  if (value === null) return "null";
-  return typeof value === "string" ? value : "(varies)";
+/** Renders a row as `id 1, stock 0`. Of a wide row, it shows the columns at `wanted`, or the first ones. */
+export function rowWords(
+  columns: readonly string[],
+  row: readonly RaceValue[],
+  wanted: readonly number[] = [...columns.keys()],
+): string {
+  const shown = columns.length > columnsMax ? wanted.slice(0, columnsMax) : [...columns.keys()];
+  const hidden = columns.length - shown.length;
+  const cells = shown.map((at) => `${columns[at]} ${valueWords(row[at] ?? null)}`);
+  return [
+    ...cells,
+    ...(hidden > 0 ? [`… ${hidden} more column${hidden > 1 ? "s" : ""}`] : []),
+  ].join(", ");
 }

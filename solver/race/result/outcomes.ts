@@ -34,9 +34,13 @@ export function holdsAt(level: RaceLevel): boolean {
 function compareOutcomes(one: Outcome, other: Outcome): number {
   if (isBroken(one) !== isBroken(other)) return isBroken(one) ? -1 : 1;
   if (one.orders !== other.orders) return one.orders > other.orders ? -1 : 1;
-  const [first, second] = [JSON.stringify(one.ends), JSON.stringify(other.ends)];
+  const [first, second] = [endsText(one), endsText(other)];
   if (first === second) return JSON.stringify(one.broken) < JSON.stringify(other.broken) ? -1 : 1;
   return first < second ? -1 : 1;
+}
+
+function endsText({ ends, statuses }: RaceEnd): string {
+  return `${JSON.stringify(ends)}${statuses ?? ""}`;
 }
 
 type Counts = ReadonlyMap<string, bigint>;

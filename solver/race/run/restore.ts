@@ -13,6 +13,8 @@ import { prepareCounts, publishCounts, untilAlone, writtenBetween } from "./writ
 export type Restorer = {
   /** Returns the oids of the tables, sequences and catalogs that were written since the last restore. */
   readonly written: () => Promise<ReadonlySet<number>>;
+  /** The oids that any order before the last restore has written. */
+  readonly everWritten: ReadonlySet<number>;
   /** Call it after all connections have published their counts. */
   readonly restore: () => Promise<void>;
   /** Returns whether `restore` can undo changes to the catalog, such as CREATE TABLE. */
@@ -45,6 +47,7 @@ export async function prepareRestore(
   let counts = await readCounts();
   let template: Template | undefined;
   let isCodeChanged = false;
+  const everWritten = new Set<number>();
   const reconnect = async () => {
     await connections.reconnect();
     counts = await readCounts();
@@ -55,6 +58,7 @@ export async function prepareRestore(
     const written = writtenBetween(counts, now);
     const hasOthers = ![...written].every(isRefilled);
     counts = now;
+    for (const oid of written) everWritten.add(oid);
     isCodeChanged ||= codeCatalogs.some((oid) => written.has(oid));
     if (hasOthers && guests !== undefined) throw new Undecided(unrestorable);
     if (template !== undefined && (hasOthers || (await template.isClusterChanged(observer)))) {
@@ -68,6 +72,7 @@ export async function prepareRestore(
   };
   return {
     written: async () => writtenBetween(counts, await readCounts()),
+    everWritten,
     restore,
     hasTemplate: () => template !== undefined,
     saveTemplate: async () => {

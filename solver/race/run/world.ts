@@ -12,7 +12,7 @@ export type { Tables };
 
 /** A database with the setup in it, and the connections of each side. */
 export type World = Pick<Connections, "observer" | "sessions" | "spent" | "openSession" | "close"> &
-  Pick<Restorer, "hasTemplate" | "saveTemplate" | "isCodeChanged"> & {
+  Pick<Restorer, "hasTemplate" | "saveTemplate" | "isCodeChanged" | "everWritten"> & {
     readonly schema: Schema;
     /** The tables after the setup. */
     readonly initial: Tables;

@@ -1,0 +1,43 @@
+import type { RaceValue } from "@receipts/formats/solver/race.ts";
+
+// An ORM names every column of wide tables. The text report shortens that; the result and the page keep everything.
+
+const listCharactersMax = 100;
+const statementCharactersMax = 600;
+const valueCharactersMax = 80;
+
+/** Rows with more columns are shortened. */
+export const columnsMax = 8;
+
+/** Returns a statement on one line, without a long select list. */
+export function statementWords(text: string): string {
+  const line = text.replace(/\s+/g, " ");
+  const [whole = "", start, list = ""] =
+    /^(.*?\bselect (?:distinct )?)([^()']*?) from /i.exec(line) ?? [];
+  const short =
+    list.length > listCharactersMax
+      ? `${start}… ${line.slice(whole.length - "from ".length)}`
+      : line;
+  return cut(short, statementCharactersMax, statementCharactersMax / 3);
+}
+
+/** Returns a value on one line. */
+export function valueWords(value: RaceValue): string {
+  if (value === null) return "null";
+  return typeof value === "string" ? shortValue(value.replace(/\s*[\n\r]\s*/g, " ")) : "(varies)";
+}
+
+export function shortValue(text: string): string {
+  return cut(text, valueCharactersMax, 0);
+}
+
+/** Keeps the start of a long text, and the last `tail` characters, where a statement has its conditions. */
+function cut(text: string, max: number, tail: number): string {
+  if (text.length <= max) return text;
+  const characters = [...text];
+  return [
+    ...characters.slice(0, max - tail - 1),
+    "…",
+    ...characters.slice(characters.length - tail),
+  ].join("");
+}
