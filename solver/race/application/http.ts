@@ -9,6 +9,7 @@ export type Address = { readonly host: string; readonly port: number };
 /** `status` is `undefined` if the connection broke before the response was complete. */
 export type Response = { readonly status: number | undefined; readonly excerpt: string };
 
+const bodyCharactersMax = 50_000;
 const excerptCharactersMax = 300;
 
 export async function freePort(): Promise<number> {
@@ -53,15 +54,25 @@ export function send(
       let text = "";
       response.setEncoding("utf8").on("error", broken);
       response.on("data", (more: string) => {
-        if (text.length < excerptCharactersMax) text += more.replace(/\s+/g, " ");
+        if (text.length < bodyCharactersMax) text += more;
       });
       response.on("end", () =>
         resolve({
           status: response.statusCode,
-          excerpt: text.slice(0, excerptCharactersMax).trim(),
+          excerpt: excerptOf(text),
         }),
       );
     });
     sent.on("error", broken).end(body);
   });
+}
+
+/** Returns the start of a body on one line. Of an HTML error page, it keeps only the text. */
+function excerptOf(body: string): string {
+  const markup = /<(style|script)\b[\s\S]*?(?:<\/\1>|$)|<[^<>]*>/gi;
+  const text = /^\s*</.test(body) ? body.slice(0, bodyCharactersMax).replace(markup, " ") : body;
+  return text
+    .replace(/[\s\p{Cc}]+/gu, " ")
+    .trim()
+    .slice(0, excerptCharactersMax);
 }

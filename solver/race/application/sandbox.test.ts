@@ -17,12 +17,11 @@ import { text } from "node:stream/consumers";
 import { fileURLToPath } from "node:url";
 import { findInstallation } from "@receipts/postgres/installations.ts";
 import { afterAll, expect, test } from "vitest";
+import { canSandbox } from "../../../tests/support/can-sandbox.ts";
 
 const main = fileURLToPath(new URL("../../main.ts", import.meta.url));
 const shop = fileURLToPath(new URL("fixture/shop.mjs", import.meta.url));
 const node = `'${process.execPath}'`;
-const hasBubblewrap =
-  spawnSync("bwrap", ["--dev-bind", "/", "/", "--unshare-net", "true"]).status === 0;
 
 const root = mkdtempSync(join(tmpdir(), "race-sandbox-"));
 chmodSync(root, 0o755);
@@ -79,7 +78,7 @@ async function reachedBySetup(flags: readonly string[]) {
   return { reached: reached.sort(), stderr: ended.stderr };
 }
 
-test.skipIf(!hasBubblewrap)(
+test.skipIf(!canSandbox())(
   "in bubblewrap, a setup that ignores DATABASE_URL reaches no port, socket or SQLite file",
   async () => {
     expect((await reachedBySetup([])).reached).toEqual([]);
@@ -142,6 +141,6 @@ test.for([
   expectNothingLeft(["--no-sandbox"], signal),
 );
 
-test.skipIf(!hasBubblewrap)("in bubblewrap, no process outlives a race that is killed", () =>
+test.skipIf(!canSandbox())("in bubblewrap, no process outlives a race that is killed", () =>
   expectNothingLeft([], "SIGKILL"),
 );

@@ -51,11 +51,12 @@ export async function exploreProxied(racing: Racing, options: LevelOptions): Pro
   return { ...found, notes: [...(found.notes ?? []), ...proxyNotes(racing, undecided)] };
 }
 
-/** Throws `StartOver` if a table that was taken to be constant is not. */
-export function checkConstants({ board, constants, hidesConstants }: Racing): void {
+/** Throws if a table that was taken to be constant is not: the stray statement that read it, or `StartOver`. */
+export function checkConstants({ board, constants, hidesConstants, excused }: Racing): void {
   if (!hidesConstants || !constants.isOutdated()) return;
   board.classify = constants.classifier();
-  throw new StartOver();
+  const isExcused = excused === undefined || board.classify(excused.text).join() === "catalog";
+  throw isExcused ? new StartOver() : excused;
 }
 
 function waitsOf({ stray, pace }: Racing): Pace["waits"] {
@@ -83,6 +84,7 @@ async function adaptTo(racing: Racing, stray: Stray): Promise<void> {
   await endOrder(board);
   await watchIdle(board, options.watchMs);
   board.trouble = undefined;
+  racing.excused = isHarmless ? stray : undefined;
   if (isHarmless) hideConstants(racing);
   racing.stray = stray;
   throw new StartOver();

@@ -89,6 +89,7 @@ async function startRacing(
     calls: options.works.map((work) => proxiedCall(board, pace, work)),
     constants: await watchConstantTables(world),
     hidesConstants: false,
+    excused: undefined,
     stray: undefined,
     warmUp: undefined,
   };

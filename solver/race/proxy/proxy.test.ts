@@ -367,7 +367,7 @@ test("a statement from a background job between the calls leaves the race undeci
 });
 
 test.for([
-  ["stock", [expect.stringContaining("ana sent other statements in the first run")]],
+  ["stock", [expect.stringContaining("sent other statements in the first run")]],
   ["other", []],
 ] as const)(
   "a cache of the table %s has a note only if a call writes to that table",

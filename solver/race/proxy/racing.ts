@@ -33,6 +33,8 @@ export type Racing = {
   readonly idle: readonly string[];
   /** Whether queries of constant tables take no turn. */
   hidesConstants: boolean;
+  /** The stray statement that was tolerated because it reads only such tables. */
+  excused: Stray | undefined;
   /** The statement after which every step waits for silence. */
   stray: Stray | undefined;
   /** The same serial order, cold and warm; `undefined` before the warm-up. */
