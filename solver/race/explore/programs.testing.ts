@@ -5,6 +5,7 @@ import fc from "fast-check";
 export type Program = {
   readonly level: RaceLevel["level"];
   readonly sides: readonly (readonly string[])[];
+  readonly schema?: string;
 };
 
 export const programSchema = `

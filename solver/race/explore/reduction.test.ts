@@ -55,16 +55,22 @@ test.for([
   expectSameTree({ level: "read committed", sides: [first, ["select n from b"]] }),
 );
 
+// A failed statement in `programSchema` could have read transaction ids, which makes all commits dependent.
+const deferredKeys = `create table b (n int); create table early (at timestamptz); create table exact (at timestamptz);
+  create table loose (id int primary key); create table tied (loose int references loose initially deferred);
+  insert into loose values (1), (2); insert into tied values (2)`;
+
 test.for([
   ["insert into tied values (1)", "delete from loose where id = 1"],
-  ["insert into tied values (3)", "insert into loose values (3)"],
-  ["delete from loose where id = 2", "delete from tied"],
-])("a deferred foreign key gives the same tree for %s against %s", (statements) =>
-  expectSameTree({
-    level: "read committed",
-    sides: statements.map((text) => ["begin", text, "select n from b", "commit"]),
-  }),
-);
+  ["insert into loose values (3)", "insert into tied values (3)"],
+  ["delete from tied", "delete from loose where id = 2"],
+  ["insert into tied values (1)", "select id from loose order by id for update skip locked"],
+])("a deferred foreign key gives the same tree for %s against %s", async (statements) => {
+  const inBlocks = statements.map((text) => ["begin", text, "select n from b", "commit"]);
+  for (const sides of [inBlocks, [inBlocks[0] ?? [], statements.slice(1)]]) {
+    await expectSameTree({ level: "read committed", sides, schema: deferredKeys });
+  }
+});
 
 async function expectSameTree(program: Program): Promise<void> {
   const [reduced, each] = await raceBothWays(program);
@@ -74,10 +80,14 @@ async function expectSameTree(program: Program): Promise<void> {
   expect(summaryOf(reduced)).toEqual(summaryOf(each));
 }
 
-function raceBothWays({ level, sides }: Program): Promise<readonly [Race, Race]> {
+function raceBothWays({
+  level,
+  sides,
+  schema = programSchema,
+}: Program): Promise<readonly [Race, Race]> {
   return inDatabase(server.folder, async (place) => {
     const client = await connect(place);
-    await client.query(programSchema);
+    await client.query(schema);
     await client.end();
     const world = await openWorld(place, { sides: sides.length });
     const calls = sides.map(callOf);

@@ -242,7 +242,8 @@ test("calls that share a client run every interleaving, so a shared variable is 
   });
   const found = await race({ calls, rule: () => soldOnce(pool) });
   expect(counts(found)).toEqual(["8 of 10"]);
-  expect(found.runs).toBeGreaterThanOrEqual(10);
+  // A note would mean that the reduction was tried, and dropped only because a check caught it.
+  expect(notes(found)).toEqual([]);
 });
 
 test("a shared client keeps its connections from one race to the next, and may run the migrations", async () => {
