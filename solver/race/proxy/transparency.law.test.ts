@@ -30,8 +30,8 @@ const queries = fc.constantFrom(
   "insert into late values (9)",
   "select * from missing, t",
   "select 1",
-  "select current_setting('app.user', true) = 'ana' is true from t",
-  "select set_config('app.user', 'ana', true)",
+  "select current_setting('app.buyer', true) = 'ana' is true from t",
+  "select set_config('app.buyer', 'ana', true)",
 );
 const controls = fc.constantFrom(
   "begin",
@@ -40,7 +40,7 @@ const controls = fc.constantFrom(
   "savepoint s",
   "release s",
   "rollback to s",
-  "set local app.user = 'ana'",
+  "set local app.buyer = 'ana'",
   "",
 );
 
@@ -121,6 +121,8 @@ test("a client whose statements are scheduled receives the same replies as from 
         const isolate = { kind: "extended", texts: ["begin isolation level repeatable read"] };
         script = isIsolated ? [isolate, ...given] : given;
         const level = "read committed" as const;
+        // A failed case must not leave its error to the next one.
+        board.trouble = undefined;
         const order = {
           level,
           choose: () => 0,
