@@ -27,5 +27,5 @@ export const computingMsMax = 120_000;
 /** How long the proxy must be silent before a call is taken to have sent all of its parallel queries. */
 export const silenceMs = 20;
 
-/** How long an idle application is watched for statements of its own: in other processes, and in this one. */
+/** How long an idle application is watched before a race: in other processes, and in this one. */
 export const watchMs = { application: 500, library: 100 } as const;

@@ -20,8 +20,9 @@ const askings: readonly (readonly [string, RegExp, string, readonly string[]])[]
     "random numbers",
     /\bMath\.random\b|\brandom(?:Bytes|Int|UUID)\(|\bgetRandomValues\(/,
     "crypto.getRandomValues(bytes)",
-    // Names of unfinished cache files, and stamps of what a person appends, which no run of the manifest does.
-    ["ledger/journal/random-bits.ts", "lib/disk/cache.ts"],
+    // Names of unfinished cache files, stamps of what a person appends, which no run of the manifest does, and the
+    // password of the race proxy.
+    ["ledger/journal/random-bits.ts", "lib/disk/cache.ts", "solver/race/proxy/listen.ts"],
   ],
   [
     "the clock",
@@ -32,6 +33,12 @@ const askings: readonly (readonly [string, RegExp, string, readonly string[]])[]
       "ledger/commands/this-person.ts",
       "ledger/in-page.ts",
       "ledger/worker.ts",
+      // Deadlines for an application's processes and connections.
+      "solver/race/application/callers.ts",
+      "solver/race/application/processes.ts",
+      "solver/race/proxy/between-orders.ts",
+      "solver/race/proxy/proxied-call.ts",
+      "solver/race/proxy/silence.ts",
     ],
   ],
   ["the locale", /\blocaleCompare\b|\.toLocale\w+\(|\bIntl\./, "a.localeCompare(b)", []],
@@ -39,12 +46,14 @@ const askings: readonly (readonly [string, RegExp, string, readonly string[]])[]
     "names of the machine, its user or its folders",
     /\bos\.(?:hostname|userInfo|homedir|tmpdir|cpus|arch|platform)\b|\bprocess\.(?:pid|arch|platform)\b/,
     "os.hostname()",
-    // Lock owners, the default ledger directory, and temporary directories.
+    // Lock owners, the default ledger directory, features that need Linux, and temporary directories.
     [
       "ledger/commands/hold-file.ts",
       "ledger/commands/older-lock.ts",
       "ledger/commands/this-person.ts",
       "solver/language-server/library-files.ts",
+      "solver/race/application/callers.ts",
+      "solver/race/application/sandbox.ts",
       "solver/race/server/start-server.ts",
     ],
   ],

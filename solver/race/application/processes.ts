@@ -1,6 +1,7 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { readdirSync, readFileSync } from "node:fs";
+import type { Socket } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
 
 /** A shell command in a process group of its own. */
@@ -81,9 +82,13 @@ function watch(child: ChildProcess): Pick<Started, "exited" | "hasExited" | "out
   let output = "";
   let hasExited = false;
   for (const stream of [child.stdout, child.stderr]) {
-    stream?.setEncoding("utf8").on("data", (text: string) => {
-      output = `${output}${text}`.slice(-outputCharactersMax);
-    });
+    // A process that has left the group must not keep this one alive through the pipe.
+    (stream as Socket | null)
+      ?.unref()
+      .setEncoding("utf8")
+      .on("data", (text: string) => {
+        output = `${output}${text}`.slice(-outputCharactersMax);
+      });
   }
   const closed = once(child, "close").catch(() => undefined);
   const exited = once(child, "exit").then(

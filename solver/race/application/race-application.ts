@@ -106,7 +106,8 @@ function proxyOptions(
     works: calls,
     areSeparate: true,
     logs,
-    before: async (unfinished, reset) => {
+    restarts: restart,
+    before: async ({ unfinished, reset }) => {
       const stopping = calls.filter(({ name }) => restart || unfinished.includes(name));
       await Promise.all(stopping.map(({ stop }) => stop()));
       if (!calls.some(({ isDown }) => isDown())) return;

@@ -120,7 +120,7 @@ async function expectNothingLeft(flags: readonly string[], signal: NodeJS.Signal
   const { child, ended } = race(cwd, [
     ...[
       "--setup",
-      `${forever} & ${node} '${shop}' setup`,
+      `${forever} & ${flags.length === 0 ? `setsid ${forever} &` : ""} ${node} '${shop}' setup`,
       "--serve",
       `touch serving; ${node} '${shop}' ${cwd}`,
     ],
@@ -141,6 +141,9 @@ test.for([
   expectNothingLeft(["--no-sandbox"], signal),
 );
 
-test.skipIf(!canSandbox())("in bubblewrap, no process outlives a race that is killed", () =>
-  expectNothingLeft([], "SIGKILL"),
+test.skipIf(!canSandbox()).for([
+  ["finishes", undefined],
+  ["is killed", "SIGKILL"],
+] as const)("in bubblewrap, not even a daemon outlives a race that %s", ([, signal]) =>
+  expectNothingLeft([], signal),
 );

@@ -72,6 +72,12 @@ test.for([
   [{ ...two, header: ["no colon"] }, "--header 'no colon': a header must have the form"],
   [{ ...two, header: ["A: 1\r\nB: 2"] }, "on one line"],
   [{ ...two, rule: ["select true; select false"] }, "a rule must be exactly one query"],
+  [{ ...two, rule: ["select /*anna.status*/0 = 200"] }, "anna.status is not the status of a call"],
+  [{ ...two, rule: ["select /*ana.stock*/0 = 1"] }, "ana.stock is not the status of a call"],
+  [
+    { ...two, call: ["a-1: GET /", "a-2: GET /"], rule: ["select /*a-1.status*/0 = 200"] },
+    "needs a call name of letters",
+  ],
   [{ ...two, rule: ["select 'x"] }, "this quote is not closed"],
 ] as const)("the flags %j are refused", ([flags, message]) => {
   expect(() => read(flags)).toThrow(message);

@@ -1,5 +1,6 @@
 import { readPlainJson } from "@receipts/formats/json/plain-json.ts";
 import * as z from "zod/mini";
+import { findName, marksOf } from "../file/marks.ts";
 import { isStatement, readScript } from "../file/statements.ts";
 import { RaceProblem } from "../problem.ts";
 import { type CallSettings, type HeaderList, parseCall, parseHeader } from "./parse-call.ts";
@@ -172,10 +173,26 @@ function checked(settings: Settings, prefix: string): Settings {
     const { items, problems } = readScript(text);
     const why =
       problems[0]?.message ??
+      markProblem(text, names) ??
       (items.filter(isStatement).length === 1 ? undefined : "a rule must be exactly one query");
     if (why !== undefined) throw new RaceProblem(`The rule "${name}": ${why}.`);
   }
   return settings;
+}
+
+/** A mark that is not replaced would leave its sample in the rule. */
+function markProblem(text: string, names: readonly string[]): string | undefined {
+  for (const [mark, of = "", column = ""] of text.matchAll(/\/\*\s*([^\s*]+)\.(\w+)\s*\*\/\S*/g)) {
+    const isStatus = column.toLowerCase() === "status";
+    const isMark = marksOf(mark).length > 0;
+    if (!isStatus && !isMark) continue;
+    if (!isStatus || findName(names, of) === undefined)
+      return `${of}.${column} is not the status of a call`;
+    if (marksOf(text).every((each) => each.of !== of)) {
+      return `${of}.status needs a call name of letters, digits and _, and a sample value, as in /*ana.status*/0`;
+    }
+  }
+  return undefined;
 }
 
 function located<Value>(place: string, read: () => Value): Value {

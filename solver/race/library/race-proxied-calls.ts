@@ -2,10 +2,15 @@ import type pg from "pg";
 import { watchMs } from "../limits.ts";
 import { Undecided } from "../problem.ts";
 import { outsideCalls } from "../proxy/between-orders.ts";
+import { isReading } from "../proxy/pollers.ts";
 import type { Work } from "../proxy/proxied-call.ts";
 import { raceThroughProxy } from "../proxy/proxied-race.ts";
+import type { Between } from "../proxy/racing.ts";
+import { fail, Stray, type Switchboard } from "../proxy/switchboard.ts";
 import { hazardsIn } from "../run/hazards.ts";
 import type { RanOrder } from "../run/run-order.ts";
+import { kindOf } from "../run/sql-text.ts";
+import type { World } from "../run/world.ts";
 import type { Driver } from "./application-driver.ts";
 import { currentCall } from "./current-call.ts";
 import { inRaceDatabase } from "./race-database.ts";
@@ -37,8 +42,8 @@ export function raceProxiedCalls(
       logs,
       watchMs: watchMs.library,
       areSeparate: false,
-      before: ([unfinished]: readonly string[]) => {
-        if (unfinished === undefined) return asked.before?.();
+      before: ({ unfinished: [unfinished], world }: Between) => {
+        if (unfinished === undefined) return readingOnly(board, world, () => asked.before?.());
         throw new Undecided(`${unfinished} did not finish after its interleaving had ended`);
       },
       silent: (who: number, { ended }: RanOrder) => silence(works[who]?.name, ended[who]),
@@ -46,12 +51,8 @@ export function raceProxiedCalls(
     };
     try {
       return await raceThroughProxy(board, options, async ({ world, ...racer }) => {
-        const noteIds = (text: string) => {
-          world.marks.areIdsObserved ||= hazardsIn(text, world.schema.code.functions).has("ids");
-        };
-        // The rule may use the application's own client.
         const unraced: typeof rule =
-          rule && ((...given) => outsideCalls(board, () => rule(...given), noteIds));
+          rule && ((...given) => readingOnly(board, world, () => rule(...given)));
         const raced = await racePass(
           world,
           { ...asked, ...(unraced && { rule: unraced }) },
@@ -63,6 +64,19 @@ export function raceProxiedCalls(
       // `end` waits for the clients that a call has not released.
       for (const pool of pools) if (!pool.ending) void pool.end();
     }
+  });
+}
+
+/** Lets a test's hook read through the application's client. A write may be a call's late work. */
+function readingOnly(
+  board: Switchboard,
+  { schema, marks }: World,
+  hook: () => unknown,
+): Promise<unknown> {
+  return outsideCalls(board, hook, (text) => {
+    marks.areIdsObserved ||= hazardsIn(text, schema.code.functions).has("ids");
+    if (!isReading(text, schema) && kindOf(text) !== "end")
+      fail(board, new Stray("the application", text));
   });
 }
 

@@ -1,6 +1,8 @@
-import { setTimeout as sleep } from "node:timers/promises";
+import { performance } from "node:perf_hooks";
+import { setImmediate, setTimeout as sleep } from "node:timers/promises";
 import { idleMsMax } from "../limits.ts";
 import { RaceProblem } from "../problem.ts";
+import type { World } from "../run/world.ts";
 import { noTransaction } from "./channel.ts";
 import type { Link } from "./link.ts";
 import { resetSession } from "./session-state.ts";
@@ -12,6 +14,7 @@ import { isDraining, type Switchboard } from "./switchboard.ts";
  */
 export async function endOrder(board: Switchboard, msMax = idleMsMax): Promise<readonly string[]> {
   const unfinished = () => board.callers.filter(({ isFinished }) => !isFinished);
+  await resumeLinks(board);
   if (isDraining(board)) {
     await waitUntil(
       () => unfinished().length === 0 && ![...board.links].some((it) => it.isServed()),
@@ -24,9 +27,14 @@ export async function endOrder(board: Switchboard, msMax = idleMsMax): Promise<r
   return names;
 }
 
-/** Prepares the application's connections for a reset of the database. */
+/**
+ * Prepares the application's connections for a reset of the database, and pauses them until `resumeLinks`. A
+ * poller's request would otherwise come between our commands, or deadlock with the reset.
+ */
 export async function resetSessions(board: Switchboard): Promise<void> {
-  const isUsed = ({ channel }: Link) => channel.transaction.isUsed && !channel.upstream.isClosed();
+  const isUsed = ({ channel, isIdle }: Link) =>
+    (channel.transaction.isUsed || !isIdle()) && !channel.upstream.isClosed();
+  board.paused ??= [];
   // A poller may be in the middle of a transaction.
   if (!(await waitUntil(() => ![...board.links].some(isUsed), idleMsMax))) {
     throw new RaceProblem(
@@ -34,6 +42,23 @@ export async function resetSessions(board: Switchboard): Promise<void> {
     );
   }
   await Promise.all([...board.links].map(({ channel }) => resetSession(channel)));
+}
+
+/** Lets the paused connections go on. Their requests have run when it resolves, so no call is taken for the sender. */
+export async function resumeLinks(board: Switchboard): Promise<void> {
+  const paused = board.paused ?? [];
+  board.paused = undefined;
+  if (paused.length === 0) return;
+  for (const resume of paused) resume();
+  await setImmediate();
+  await waitUntil(() => ![...board.links].some(({ isServed }) => isServed()), idleMsMax);
+}
+
+/** Resets the database outside an order. */
+export async function resetDatabase(board: Switchboard, world: World): Promise<void> {
+  await resetSessions(board);
+  await world.reset(board.level);
+  await resumeLinks(board);
 }
 
 /** Throws the error that has come up since the last call of this function. */

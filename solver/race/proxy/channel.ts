@@ -58,6 +58,32 @@ export type Router = {
   ) => Promise<Delivery> | undefined;
   /** Reports why the race cannot be decided. It has no effect while no call is running. */
   readonly refuse: (channel: Channel, reason: string) => void;
+  /** Returns whether the database is being reset, so that no new transaction may start. */
+  readonly isPaused: () => boolean;
+  readonly untilResumed: () => Promise<void>;
   /** Reports that a connection has opened, closed or finished a request. */
   readonly moved: (channel: Channel) => void;
 };
+
+/** Returns the state of a new connection, whose process id is not known yet. */
+export function channelOf(owner: string | undefined, upstream: Upstream, router: Router): Channel {
+  const session: Channel["session"] = {
+    process: 0,
+    send: ({ text }) => upstream.run(text),
+    state: upstream.state,
+    onWait: () => undefined,
+    timeouts: new Set(),
+  };
+  const names = { statements: new Map(), portals: new Map() };
+  const use = { isUsed: false, hasTakenTurns: false, passing: undefined, isAside: false };
+  return {
+    owner,
+    upstream,
+    session,
+    names,
+    router,
+    transaction: noTransaction,
+    level: undefined,
+    ...use,
+  };
+}

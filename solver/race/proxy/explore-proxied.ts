@@ -2,7 +2,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { shapeOf } from "../explore/varying.ts";
 import { Undecided } from "../problem.ts";
 import { type ExploredLevel, type Judge, type LevelOptions, raceLevel } from "../race-level.ts";
-import { endOrder, resetSessions, throwTrouble } from "./between-orders.ts";
+import { endOrder, resetDatabase, throwTrouble } from "./between-orders.ts";
 import { admitPollers, watchIdle } from "./pollers.ts";
 import type { Pace } from "./proxied-call.ts";
 import { proxyNotes } from "./proxy-notes.ts";
@@ -93,11 +93,10 @@ async function adaptTo(racing: Racing, stray: Stray): Promise<void> {
 /** Throws if the last order changed the schema or a constant table, or if the application does not come to rest. */
 async function checkIdle(racing: Racing): Promise<void> {
   const { board, world, options, pace, stray } = racing;
-  await sleep(options.watchMs);
+  await sleep(2 * options.watchMs);
   await endOrder(board);
   throwTrouble(board);
-  await resetSessions(board);
-  await world.reset(board.level);
+  await resetDatabase(board, world);
   checkConstants(racing);
   // Waiting for silence has not explained the statement, so it did not come from a call.
   const overlaps = pace.parallel.size + pace.late.size > 0;

@@ -1,8 +1,7 @@
 import type { Socket } from "node:net";
 import { serialize } from "pg-protocol";
-import type { Hazard } from "../run/hazards.ts";
 import { awaitedLock, onLogged } from "../server/server-log.ts";
-import { type Channel, noTransaction, type Router } from "./channel.ts";
+import { type Channel, channelOf, type Router } from "./channel.ts";
 import type { Guest } from "./listen.ts";
 import { bodyOf, errorFieldsOf, isError, makeSplitter, readyForQuery, typeOf } from "./messages.ts";
 import { disconnect, endPipeline, perform } from "./perform.ts";
@@ -15,6 +14,8 @@ export type Link = {
   readonly channel: Channel;
   /** Returns whether the client waits for the server, and not for a turn. */
   readonly isServed: () => boolean;
+  /** Returns whether no request is in progress. */
+  readonly isIdle: () => boolean;
   /** Disconnects both ends. */
   readonly drop: () => Promise<void>;
 };
@@ -31,7 +32,7 @@ export function openLink(
   { folder, owner, router }: LinkOptions,
 ): Link {
   const inbox: Buffer[] = [];
-  let isServing = true;
+  let [isServing, isPaused] = [true, false];
   let stopReading: () => void = () => undefined;
   const upstream = openUpstream(folder, {
     onAside: (message) => void socket.write(message),
@@ -42,32 +43,20 @@ export function openLink(
       router.moved(channel);
     },
   });
-  const session = {
-    process: 0,
-    send: ({ text }: { readonly text: string }) => upstream.run(text),
-    state: upstream.state,
-    onWait: (_lock: string): void => undefined,
-    timeouts: new Set<Hazard>(),
-  };
-  const names = { statements: new Map(), portals: new Map() };
-  const use = { isUsed: false, hasTakenTurns: false, passing: undefined, isAside: false };
-  const channel: Channel = {
-    owner,
-    upstream,
-    session,
-    names,
-    router,
-    transaction: noTransaction,
-    level: undefined,
-    ...use,
-  };
+  const channel = channelOf(owner, upstream, router);
   const serve = serverOf(channel, socket);
+  const pause = async () => {
+    isPaused = true;
+    await router.untilResumed();
+    isPaused = false;
+  };
   const pump = async () => {
     for (
       let unit = takeUnit(inbox);
       unit !== undefined && !upstream.isClosed();
       unit = takeUnit(inbox)
     ) {
+      while (!channel.transaction.isUsed && router.isPaused()) await pause();
       await serve(unit);
     }
   };
@@ -95,8 +84,9 @@ export function openLink(
   work(async () => {
     const greeting = await upstream.exchange([startup]);
     const key = greeting.find((message) => typeOf(message) === "K");
-    session.process = key === undefined ? 0 : bodyOf(key).int32();
-    stopReading = onLogged(session.process, (message) => reportWait(channel, message));
+    const process = key === undefined ? 0 : bodyOf(key).int32();
+    Object.assign(channel.session, { process });
+    stopReading = onLogged(process, (message) => reportWait(channel, message));
     noteSettings(channel, [...parameters].flat().join(" "));
     socket.write(Buffer.concat(key === undefined ? greeting : [...greeting, readyForQuery("I")]));
     await pump();
@@ -105,7 +95,8 @@ export function openLink(
     socket.destroy();
     return upstream.close();
   };
-  return { channel, isServed: () => isServing && !channel.isAside, drop };
+  const isIdle = () => !isServing || isPaused;
+  return { channel, isServed: () => !isIdle() && !channel.isAside, isIdle, drop };
 }
 
 /** Returns a function that answers one unit as the server would. */

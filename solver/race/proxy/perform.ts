@@ -1,5 +1,5 @@
 import type { Delivery, Reply } from "../run/session.ts";
-import { kindOf } from "../run/sql-text.ts";
+import { bareText, kindOf } from "../run/sql-text.ts";
 import { implicitText } from "../run/take-turn.ts";
 import { WireError } from "./answers.ts";
 import { type Channel, noTransaction } from "./channel.ts";
@@ -36,11 +36,11 @@ export async function perform(channel: Channel, action: Action, end: Unit["end"]
   if (step === "nothing") return upstream.exchange(action.request);
   if (step === "prepare") return prepare(channel, action);
   const isPipelined = end !== "sync" && end !== "query" && upstream.state() === "none";
-  if (isPipelined && /^(?:query|quiet)$/.test(kindOf(text))) {
+  if (isPipelined && runsInBlock(text, end)) {
     await upstream.run("begin");
     channel.transaction = { ...noTransaction, isImplicit: true, opening: "begin" };
   }
-  const isVisible = await isNoticeable(channel, text);
+  const isVisible = await isNoticeable(channel, action);
   const heard = await (isVisible ? runVisible(channel, action) : runHidden(channel, action));
   noteSettings(channel, text.includes("set_config") ? `${text} ${values.join(" ")}` : text);
   return heard;
@@ -71,7 +71,13 @@ export async function disconnect(channel: Channel): Promise<void> {
   await upstream.close();
 }
 
-async function isNoticeable(channel: Channel, text: string): Promise<boolean> {
+/** Returns whether a statement behaves the same in a transaction block as in a pipeline. VACUUM does not. */
+function runsInBlock(text: string, end: Unit["end"]): boolean {
+  const isCode = end === "more" && /^(?:call|do|execute)\b/.test(bareText(text));
+  return isCode || /^(?:query|quiet)$/.test(kindOf(text));
+}
+
+async function isNoticeable(channel: Channel, { text, step }: Action): Promise<boolean> {
   const { transaction, upstream, router } = channel;
   if (kindOf(text) === "end") return transaction.hasTakenTurns;
   const found = router.classify(text);
@@ -79,7 +85,8 @@ async function isNoticeable(channel: Channel, text: string): Promise<boolean> {
   // In a text of several statements, a query may follow BEGIN.
   const mayBeOpen = isOpen || (found.length > 1 && /\b(?:begin|start)\b/i.test(text));
   if (found.includes("always") || (found.includes("release") && transaction.isUsed)) return true;
-  if (found.includes("setting") && mayBeOpen) return true;
+  // Reopening the transaction would lose a setting or a cursor.
+  if (mayBeOpen && found.includes(step === "bind" ? "catalog" : "setting")) return true;
   if (
     found.includes("catalog") &&
     mayBeOpen &&

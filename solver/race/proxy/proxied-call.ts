@@ -1,3 +1,4 @@
+import { performance } from "node:perf_hooks";
 import { setImmediate } from "node:timers/promises";
 import { shapeOf } from "../explore/varying.ts";
 import { computingMsMax, idleMsMax } from "../limits.ts";
@@ -7,6 +8,7 @@ import type { Call } from "../run/side.ts";
 import { kindOf } from "../run/sql-text.ts";
 import { stepText } from "../step-text.ts";
 import { WireError } from "./answers.ts";
+import { resumeLinks } from "./between-orders.ts";
 import { untilSilent } from "./silence.ts";
 import {
   type Caller,
@@ -91,7 +93,7 @@ export function proxiedCall(board: Switchboard, pace: Pace, work: Work): Call {
         lastError: undefined,
       };
       board.callers = [...board.callers, caller];
-      const previous = pace.started;
+      const previous = Promise.all([pace.started, resumeLinks(board)]);
       let onRest: () => void = () => undefined;
       pace.started = new Promise((resolve) => {
         onRest = resolve;

@@ -1,7 +1,15 @@
+import { setTimeout as sleep } from "node:timers/promises";
 import { RaceProblem } from "../problem.ts";
 import type { LevelOptions } from "../race-level.ts";
 import { openWorld, type World } from "../run/world.ts";
-import { endOrder, outsideCalls, resetSessions, throwTrouble } from "./between-orders.ts";
+import {
+  endOrder,
+  outsideCalls,
+  resetDatabase,
+  resetSessions,
+  resumeLinks,
+  throwTrouble,
+} from "./between-orders.ts";
 import { watchConstantTables } from "./constant-tables.ts";
 import { checkConstants, exploreProxied, type Found } from "./explore-proxied.ts";
 import { watchIdle } from "./pollers.ts";
@@ -31,6 +39,7 @@ export async function raceThroughProxy<Result>(
   const guests = [...board.links].map(({ channel }) => channel.session.process);
   const world = await openWorld(board.place, { sides: works.length, logs, guests });
   try {
+    await resumeLinks(board);
     if (world.schema.tables.length === 0) {
       throw new RaceProblem(
         "The race's database has no tables after the setup, so there is nothing to race. Check that the migrations ran on it.",
@@ -58,8 +67,8 @@ export async function raceThroughProxy<Result>(
       }
     }
   } finally {
-    await endOrder(board, watchMs);
     Object.assign(board, { classify: classifierOf(), onOutside: () => undefined });
+    await endOrder(board, watchMs);
     for (const seen of [board.polled, board.ownLevels]) seen.clear();
     await world.close();
   }
@@ -72,15 +81,13 @@ async function startRacing(
   idle: readonly string[],
 ): Promise<Racing> {
   const pace = makePace();
-  const reset = async () => {
-    await resetSessions(board);
-    await world.reset(board.level);
-  };
+  const reset = () => resetDatabase(board, world);
   const before = async () => {
+    if (options.restarts === true && board.callers.length > 0) await sleep(2 * options.watchMs);
     const unfinished = await endOrder(board);
     throwTrouble(board);
     checkConstants(racing);
-    await outsideCalls(board, () => options.before(unfinished, reset));
+    await outsideCalls(board, () => options.before({ world, unfinished, reset }));
     board.onOutside = undefined;
     await resetSessions(board);
   };

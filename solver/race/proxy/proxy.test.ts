@@ -173,6 +173,24 @@ test("the isolation option outlasts RESET ALL, and yields to the level that a cl
   expect(notes(overridden).join()).toContain("(read committed), which overrides serializable");
 });
 
+test.for([
+  ["its connection's options", "", { options: "-c default_transaction_isolation=serializable" }],
+  [
+    "a setting of its role",
+    "alter role postgres set default_transaction_isolation = serializable",
+    {},
+  ],
+] as const)(
+  "a level that a client has from %s applies, also after RESET ALL",
+  async ([, sql, options]) => {
+    const pool = poolOn(database.url, options);
+    const calls = both((_, name) => buying({ first: ["reset all", "begin"] })(pool, name));
+    const found = await race({ schema: `${schema}; ${sql}`, calls });
+    expect(counts(found)).toEqual(["0 of 24"]);
+    expect(notes(found).join()).toContain("(serializable), which overrides read committed");
+  },
+);
+
 async function wireCalls(work: (client: WireClient, name: string) => Promise<unknown>) {
   const callOf = async (name: string) => {
     const client = await connectWire(new URL(await database.urlFor(name)));
@@ -191,6 +209,54 @@ test("the statements of a pipeline are steps of one transaction, which commits a
     send([...texts.flatMap((text) => executing(text)), serialize.sync()]),
   );
   expect(counts(await race({ calls }))).toEqual(["12 of 20"]);
+});
+
+test("a pipeline of procedure calls is one transaction", async () => {
+  const { ana } = await wireCalls(({ send }) =>
+    send([...executing("call sell()"), ...executing("call sell()"), serialize.sync()]),
+  );
+  const ben = sending("update other set n = (select count(*) from orders)");
+  const sell = "create procedure sell() language sql as $$ insert into orders values ('x') $$";
+  const rule = async (db: pg.Pool) => (await db.query("table other")).rows[0].n !== 1;
+  expect(counts(await race({ schema: `${schema}; ${sell}`, calls: { ana, ben }, rule }))).toEqual([
+    "0 of 4",
+    "0 of 10",
+  ]);
+});
+
+test("a write that arrives while the rule runs leaves the race undecided", async () => {
+  const pool = poolOn(database.url);
+  const rule = async () => void (await pool.query("delete from orders"));
+  const found = await race({ calls: both(sending("table stock")), rule });
+  expect(counts(found)).toEqual([expect.stringContaining("on its own")]);
+});
+
+test("a poller that reads in transactions on the calls' own pool changes no count and gets no error", async () => {
+  const pools = {
+    ana: poolOn(await database.urlFor("ana")),
+    ben: poolOn(await database.urlFor("ben")),
+  };
+  const errors: unknown[] = [];
+  let polling: Promise<unknown> | undefined;
+  let isPolling = true;
+  const poll = async (pool: pg.Pool) => {
+    const read = sending("begin", "select 1 from orders", "select 1 from stock", "commit");
+    while (isPolling)
+      await read(pool).then(
+        () => sleep(25),
+        (error) => errors.push(error),
+      );
+  };
+  const migrate = async (own: pg.Pool) => {
+    await own.query(schema);
+    polling = Promise.all([pools.ana, pools.ben].map(poll));
+  };
+  const calls = both((_, name) => buying()(name === "ana" ? pools.ana : pools.ben, name));
+  const seen: number[] = [];
+  const found = await race({ schema: migrate, calls, before: () => seen.push(errors.length) });
+  isPolling = false;
+  await polling;
+  expect([counts(found), seen.at(-1)]).toEqual([["22 of 24"], 0]);
 });
 
 test("a round trip that only prepares a statement takes no step, no lock and no snapshot", async () => {
@@ -303,7 +369,7 @@ test.for([
   ["COPY FROM STDIN", ["copy orders from stdin"]],
   [
     "with lock_timeout set",
-    ["set lock_timeout = '5s'", "begin", "update stock set n = 0", "commit"],
+    ["set lock_timeout = '0.9min'", "begin", "update stock set n = 0", "commit"],
   ],
   [
     "a statement that takes no step: set no_such = 1",

@@ -5,14 +5,23 @@ import type { ConstantTables } from "./constant-tables.ts";
 import type { Pace, Work } from "./proxied-call.ts";
 import type { Stray, Switchboard } from "./switchboard.ts";
 
+export type Between = {
+  readonly world: World;
+  /** The names of the calls that the last order left running. */
+  readonly unfinished: readonly string[];
+  readonly reset: () => Promise<void>;
+};
+
 export type ProxiedOptions = Pick<WorldOptions, "logs"> & {
   readonly works: readonly Work[];
-  /** How long the idle application is watched before and after the race. The warm-up pauses twice as long. */
+  /** How long the idle application is watched before the race. Late work is awaited twice as long. */
   readonly watchMs: number;
   /** Whether each call has its own memory, so that nothing is lost when a query takes no turn. */
   readonly areSeparate: boolean;
-  /** Called before every order, with the names of the calls that the last one left running. */
-  readonly before: (unfinished: readonly string[], reset: () => Promise<void>) => unknown;
+  /** Called before every order. The application's statements pass in the meantime. */
+  readonly before: (between: Between) => unknown;
+  /** Whether `before` ends the application's processes, so that their late work has to be awaited first. */
+  readonly restarts?: boolean;
   /** Returns the error for a call that sent no statement. */
   readonly silent: (who: number, ran: RanOrder) => string;
   /** Tells the user how to reset state outside the database. */

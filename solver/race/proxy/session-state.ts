@@ -2,24 +2,39 @@ import { hazardsIn } from "../run/hazards.ts";
 import { bareText, kindOf } from "../run/sql-text.ts";
 import { type Channel, noTransaction, type Transaction } from "./channel.ts";
 
-/** Sets the race's default isolation level, unless the client has chosen its own. */
+/** Sets the race's default isolation level, unless the client, its role or its database has chosen one. */
 export async function applyLevel(channel: Channel): Promise<void> {
-  const level = channel.router.level();
-  if (channel.level === "own" || channel.level === level || channel.upstream.state() !== "none")
-    return;
-  channel.level = level;
-  await channel.upstream.run(`set default_transaction_isolation = '${level}'`);
+  const { upstream, router } = channel;
+  const level = router.level();
+  if (channel.level === "own" || channel.level === level || upstream.state() !== "none") return;
+  const own = channel.level === undefined ? await ownLevelOf(channel) : undefined;
+  channel.level = own === undefined ? level : "own";
+  if (own === undefined) await upstream.run(`set default_transaction_isolation = '${level}'`);
+  else noteLevel(channel, own);
+}
+
+async function ownLevelOf({ upstream }: Channel): Promise<string | undefined> {
+  const [answer] = await upstream.run(`select setting from pg_catalog.pg_settings
+    where name = 'default_transaction_isolation' and source <> 'default'`);
+  return "refused" in answer ? undefined : (answer.rows[0]?.[0] ?? undefined);
+}
+
+/** PostgreSQL treats READ UNCOMMITTED as READ COMMITTED. */
+function noteLevel({ router }: Channel, level: string): void {
+  router.ownLevels.add(level.toLowerCase().replace(/\W+/, " ").replace("uncommitted", "committed"));
 }
 
 /** Records the settings that a statement or a startup parameter may have changed. */
 export function noteSettings(channel: Channel, text: string): void {
   if (!/timeout|isolation|reset|discard/i.test(text)) return;
   const bare = bareText(text);
-  const level = namesLevel.exec(text)?.[1]?.toLowerCase().replace(/\W+/, " ");
-  // PostgreSQL treats READ UNCOMMITTED as READ COMMITTED.
-  if (level !== undefined) channel.router.ownLevels.add(level.replace("uncommitted", "committed"));
+  const level = namesLevel.exec(text)?.[1];
+  if (level !== undefined) noteLevel(channel, level);
   // A timeout of 0 is none.
-  for (const hazard of hazardsIn(text.replace(/\w+_timeout\W+(?:to\W+)?0\b/gi, ""), new Map())) {
+  for (const hazard of hazardsIn(
+    text.replace(/\w+_timeout\W+(?:to\W+)?0(?![.\d])/gi, ""),
+    new Map(),
+  )) {
     if (hazard.endsWith("timeout")) channel.session.timeouts.add(hazard);
   }
   if (/\b(?:reset|discard)\s+(?:all|default_transaction_isolation)\b/.test(bare)) {
@@ -91,7 +106,7 @@ export async function holdsAdvisoryLock({ upstream, hasTakenTurns }: Channel): P
  */
 export async function resetSession(channel: Channel): Promise<void> {
   const { upstream, transaction, isUsed, hasTakenTurns, level, router } = channel;
-  const isStale = level !== "own" && level !== router.level();
+  const isStale = level !== "own" && level !== undefined && level !== router.level();
   const { opening } = transaction;
   // A transaction that has taken no turn may still have locked constant tables.
   if (!isUsed && !isStale && opening === undefined) return;

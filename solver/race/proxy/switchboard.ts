@@ -46,6 +46,8 @@ export type Switchboard = {
   readonly polled: Set<string>;
   /** The isolation levels that the application has asked for itself. */
   readonly ownLevels: Set<string>;
+  /** During a reset: the connections that wait for its end. */
+  paused: (() => void)[] | undefined;
   callers: readonly Caller[];
   /** Whether the last order ended before its calls did. Their further statements fail. */
   isDraining: boolean;
@@ -78,6 +80,7 @@ export function makeSwitchboard(place: DatabaseAddress): Switchboard {
     onOutside: () => undefined,
     polled: new Set(),
     ownLevels: new Set(),
+    paused: undefined,
     callers: [],
     isDraining: false,
     isShared: false,
@@ -139,6 +142,8 @@ function routerOf(board: Switchboard): Router {
       return schedule(board, channel, statement);
     },
     refuse: ({ owner }, reason) => refuse(board, owner, reason),
+    isPaused: () => board.paused !== undefined,
+    untilResumed: () => new Promise((resolve) => board.paused?.push(resolve)),
     moved: (channel) => {
       board.traffic += 1;
       for (const link of board.links) {

@@ -1,3 +1,6 @@
+// A test may have replaced the global timers.
+import { clearTimeout, setTimeout } from "node:timers";
+
 /** Wakes the scheduler when a side or a session changes state. */
 export type Bell = {
   readonly ring: () => void;

@@ -148,7 +148,7 @@ export function refuseTimeout(name: string, text: string, answer: SessionAnswer)
 async function hasLockTimeout({ session, query }: Request, running: Running): Promise<boolean> {
   if (session.state() === "failed") return false;
   // The statement itself may set it, or a function that it calls.
-  const isCleared = /\block_timeout\W+(?:to\W+)?0\b/i.test(query.text);
+  const isCleared = /\block_timeout\W+(?:to\W+)?0(?![.\d])/i.test(query.text);
   if (running.hazards.has("lock timeout") && !isCleared) return true;
   return (await command(session, "show lock_timeout")).rows[0]?.[0] !== "0";
 }
