@@ -46,11 +46,14 @@ function checkout(lookups: number, logs: number): RaceOfCalls {
 /** The serial runs with which a race through the proxy begins. They wait for silence after each statement. */
 const warmUps = 3;
 
+/** A race has only a few runs of some milliseconds each, so three rounds do not settle the ratio. */
+const roundsMin = 15;
+
 /** Measures races whose statements go through the wire-protocol proxy. */
 export const raceProxyPart: Part = {
   name: "race-proxy",
   slow: true,
-  roundsMax: 15,
+  roundsMax: roundsMin,
   figures: [
     {
       id: "interleaving/race-proxy",
@@ -83,7 +86,7 @@ export const raceProxyPart: Part = {
       const ticket = checkout(0, 0);
       const samples: Sample[] = [];
       // The first round compiles the code.
-      for (let round = 0; round <= rounds; round += 1) {
+      for (let round = 0; round <= Math.max(rounds, roundsMin); round += 1) {
         const value = await runTime(folder, { ...ticket, database }, warmUps);
         const reference = await runTime(folder, ticket, 0);
         if (round > 0) samples.push({ value, reference });

@@ -121,6 +121,7 @@ test.for([
 test("statements that no other call can notice take no step", async () => {
   const first = [
     "select 1",
+    "discard all",
     ";",
     "select set_config('TimeZone', 'UTC', false)",
     "select pg_advisory_unlock_all(); close all; unlisten *; reset all",
@@ -130,7 +131,7 @@ test("statements that no other call can notice take no step", async () => {
     "savepoint a",
     "release a",
   ];
-  const between = ["show timezone", "savepoint b", "select version()"];
+  const between = ["deallocate all", "show timezone", "savepoint b", "select version()"];
   expect(counts(await race({ calls: both(buying({ first, between })) }))).toEqual(["22 of 24"]);
 });
 

@@ -1,10 +1,10 @@
 import { connect } from "node:net";
 import { join } from "node:path";
 import { serialize } from "pg-protocol";
-import { isStatement, readScript } from "../file/statements.ts";
 import { type Reply, type SessionState, states } from "../run/session.ts";
 import { replyOf } from "./answers.ts";
 import { bodyOf, errorResponse, isError, makeSplitter, typeOf } from "./messages.ts";
+import { makeOwnRequests } from "./own-requests.ts";
 
 /** The server's side of a proxied connection. Requests are sent one at a time, in the order of the calls. */
 export type Upstream = {
@@ -28,9 +28,6 @@ export type UpstreamEvents = {
 
 const lost = errorResponse("FATAL", "08006", "the connection to the server was lost");
 
-/** The name of the scheduler's prepared statement and portal. */
-const own = "yichus";
-
 export function socketPath(folder: string): string {
   return join(folder, ".s.PGSQL.5432");
 }
@@ -39,11 +36,13 @@ export function socketPath(folder: string): string {
 export function openUpstream(folder: string, { onAside, onClose }: UpstreamEvents): Upstream {
   const socket = connect(socketPath(folder)).unref();
   const split = makeSplitter();
+  const own = makeOwnRequests();
   let status = "I";
   let isClosed = false;
   let current: { readonly heard: Buffer[]; readonly done: () => void } | undefined;
   const hear = (message: Buffer) => {
     const type = typeOf(message);
+    own.hear(message);
     if (current === undefined || type === "A") onAside(message);
     else if (type === "Z") {
       status = bodyOf(message).string(1);
@@ -86,7 +85,7 @@ export function openUpstream(folder: string, { onAside, onClose }: UpstreamEvent
     state: () => states[status] ?? "failed",
     exchange,
     run: async (text) => {
-      const heard = await exchange(ownMessages(text));
+      const heard = await exchange([own.requestFor(text)]);
       // The client keeps track of some settings, which a rollback may have changed.
       for (const message of heard) if (typeOf(message) === "S") onAside(message);
       return replyOf(heard);
@@ -94,20 +93,4 @@ export function openUpstream(folder: string, { onAside, onClose }: UpstreamEvent
     isClosed: () => isClosed,
     close: async () => void (await exchange([serialize.end()])),
   };
-}
-
-/** A Query would destroy the client's unnamed statement and portal, so this uses named ones. */
-function ownMessages(text: string): readonly Buffer[] {
-  const texts = text.includes(";")
-    ? readScript(text).items.flatMap((item) => (isStatement(item) ? item.text : []))
-    : [text];
-  const close = (["P", "S"] as const).map((type) => serialize.close({ type, name: own }));
-  const steps = texts.flatMap((each) => [
-    ...close,
-    serialize.parse({ name: own, text: each }),
-    serialize.bind({ portal: own, statement: own }),
-    serialize.describe({ type: "P", name: own }),
-    serialize.execute({ portal: own }),
-  ]);
-  return [...steps, ...close, serialize.sync()];
 }

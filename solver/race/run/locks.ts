@@ -54,7 +54,7 @@ export async function readLocks(
 }
 
 /** The server does not flush or reset these counters inside a transaction. */
-const probeText = `select ${columns}, current_setting('transaction_isolation') as level,
+export const probeText = `select ${columns}, current_setting('transaction_isolation') as level,
   pg_stat_get_xact_numscans(relation) as scans,
   pg_stat_get_xact_blocks_fetched(relation) + pg_stat_get_xact_tuples_inserted(relation) as others
   from pg_lock_status() where pid = pg_backend_pid()`;

@@ -7,6 +7,7 @@ import { readRemainingRows, readRows, refuseNewRows, type Tables } from "./read-
 import { prepareRestore, type Restorer } from "./restore.ts";
 import { readSchema, type Schema } from "./schema.ts";
 import { connect, type DatabaseAddress, type Observer } from "./session.ts";
+import { publishCounts } from "./writes.ts";
 
 export type { Tables };
 
@@ -76,7 +77,8 @@ export async function openWorld(
     hasGuests,
     needsCounts: tables.length > fewTables || schema.logs.size > 0,
     reset: async (level) => {
-      await connections.clear(level);
+      // With guests, the race's own sessions take only explicit steps, which leave nothing to clear.
+      await (hasGuests ? observer.query(publishCounts) : connections.clear(level));
       await restorer.restore();
       marks.hasUncounted = false;
       await Promise.all(sessions.flatMap((own, side) => (own.length > 0 ? [] : openSession(side))));
