@@ -46,8 +46,8 @@ function checkout(lookups: number, logs: number): RaceOfCalls {
 /** The serial runs with which a race through the proxy begins. They wait for silence after each statement. */
 const warmUps = 3;
 
-/** A race has only a few runs of some milliseconds each, so three rounds do not settle the ratio. */
-const roundsMin = 15;
+/** A race has only a few runs of some milliseconds each, so a few rounds do not settle the ratio. */
+const roundsMin = 45;
 
 /** Measures races whose statements go through the wire-protocol proxy. */
 export const raceProxyPart: Part = {
