@@ -1,5 +1,5 @@
 import { RaceProblem } from "../problem.ts";
-import { endOrder } from "../proxy/between-orders.ts";
+import { endOrder, pauseLinks, resumeLinks } from "../proxy/between-orders.ts";
 import type { Link } from "../proxy/link.ts";
 import { type Port, urlOf } from "../proxy/listen.ts";
 import { makeSwitchboard, openPort, type Switchboard } from "../proxy/switchboard.ts";
@@ -46,9 +46,10 @@ export function inRaceDatabase<Result>(
       return await work(proxy);
     } finally {
       await endOrder(board, 0);
+      await pauseLinks(board);
       await Promise.all([...board.links].filter(isSpent).map((link) => link.drop()));
     }
-  });
+  }).finally(() => resumeLinks(board));
 }
 
 /** An open transaction would block the cleanup, and a prepared statement cannot outlive the types that it uses. */

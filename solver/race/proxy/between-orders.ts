@@ -32,16 +32,20 @@ export async function endOrder(board: Switchboard, msMax = idleMsMax): Promise<r
  * poller's request would otherwise come between our commands, or deadlock with the reset.
  */
 export async function resetSessions(board: Switchboard): Promise<void> {
-  const isUsed = ({ channel, isIdle }: Link) =>
-    (channel.transaction.isUsed || !isIdle()) && !channel.upstream.isClosed();
-  board.paused ??= [];
-  // A poller may be in the middle of a transaction.
-  if (!(await waitUntil(() => ![...board.links].some(isUsed), idleMsMax))) {
+  if (!(await pauseLinks(board))) {
     throw new RaceProblem(
       "The application keeps a transaction open while no call is running, so the database cannot be reset. Commit or roll back after each use.",
     );
   }
   await Promise.all([...board.links].map(({ channel }) => resetSession(channel)));
+}
+
+/** Lets no connection start a transaction, and returns whether those in progress, such as a poller's, have ended. */
+export function pauseLinks(board: Switchboard): Promise<boolean> {
+  const isUsed = ({ channel, isIdle }: Link) =>
+    (channel.transaction.isUsed || !isIdle()) && !channel.upstream.isClosed();
+  board.paused ??= [];
+  return waitUntil(() => ![...board.links].some(isUsed), idleMsMax);
 }
 
 /** Lets the paused connections go on. Their requests have run when it resolves, so no call is taken for the sender. */

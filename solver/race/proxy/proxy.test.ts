@@ -225,6 +225,23 @@ test("a pipeline of procedure calls is one transaction", async () => {
   ]);
 });
 
+test("a transaction that is still in progress when the race ends keeps its connection", async () => {
+  const client = new pg.Client(database.url);
+  await client.connect();
+  cleanups.push(() => client.end());
+  let committed: Promise<unknown> | undefined;
+  const migrate = async () => {
+    await client.query("begin");
+    await client.query("create table late (n int)");
+    committed = sleep(100).then(() => client.query("commit"));
+    throw new Error("the migration failed");
+  };
+  await expect(race({ schema: migrate, calls: both(buying()) })).rejects.toThrow(
+    "the migration failed",
+  );
+  await expect(committed).resolves.toMatchObject({ command: "COMMIT" });
+});
+
 test("a write that arrives while the rule runs leaves the race undecided", async () => {
   const pool = poolOn(database.url);
   const rule = async () => void (await pool.query("delete from orders"));
