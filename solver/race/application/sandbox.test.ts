@@ -85,6 +85,23 @@ test.skipIf(!canSandbox())(
   },
 );
 
+test.skipIf(!canSandbox())(
+  "in bubblewrap, a settings file in a subdirectory still protects the project's SQLite file",
+  async () => {
+    const cwd = project();
+    mkdirSync(join(cwd, "races"));
+    writeFileSync(join(cwd, "db.sqlite3"), "real");
+    const setup = "cd ..; echo migrated > db.sqlite3; touch ran";
+    writeFileSync(
+      join(cwd, "races/shop.json"),
+      JSON.stringify({ setup, calls: { ana: "$ true", ben: "$ true" } }),
+    );
+    await race(cwd, ["races/shop.json"]).ended;
+    expect(existsSync(join(cwd, "ran"))).toBe(true);
+    expect(readFileSync(join(cwd, "db.sqlite3"), "utf8")).toBe("real");
+  },
+);
+
 test("with --no-sandbox, such a setup reaches them all, after a warning", async () => {
   const { reached, stderr } = await reachedBySetup(["--no-sandbox"]);
   expect(reached).toEqual(["socket", "sqlite", "tcp"]);

@@ -40,7 +40,8 @@ export function unreachableHint(): string {
 
 /**
  * Runs this command line again in a network namespace, with the machine's Unix sockets hidden and the SQLite files
- * in `directory` read-only. Returns its exit code. Throws if bubblewrap does not work.
+ * in the working directory and in `directory` read-only.
+ * Returns its exit code. Throws if bubblewrap does not work.
  */
 export async function rerunInSandbox(directory: string): Promise<number> {
   const probes = variants.map((variant) => ({ variant, why: whyNot(variant) }));
@@ -75,7 +76,11 @@ async function runInside(
 ): Promise<number | undefined> {
   const masks = [
     ...hostSockets().flatMap((path) => ["--ro-bind", "/dev/null", path]),
-    ...sqliteFiles(directory).flatMap((path) => ["--ro-bind", path, path]),
+    ...[...new Set([".", directory].flatMap(sqliteFiles))].flatMap((path) => [
+      "--ro-bind",
+      path,
+      path,
+    ]),
   ];
   // The shell reports on descriptor 3 that the sandbox is set up, and takes standard error from descriptor 4.
   const enter = ["/bin/sh", "-c", 'echo >&3; exec "$@" 2>&4 3>&- 4>&-', "sh"];
