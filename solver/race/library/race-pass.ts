@@ -29,7 +29,7 @@ export type Named = Pick<Race, "source" | "title"> & {
 export type RacedCalls = {
   readonly race: Race;
   readonly runs: number;
-  /** Why calls wait for ever. */
+  /** The reasons why calls are blocked indefinitely. */
   readonly notes: readonly string[];
   /** What the calls did that the race does not explore in full. */
   readonly unexplored: readonly string[];
