@@ -19,13 +19,13 @@ const githubRunner: Machine = { ...debianRoot, isRoot: false, hasSysAdmin: false
 const container: Machine = { ...debianRoot, hasSysAdmin: false };
 const withoutPrograms: Machine = { ...githubRunner, hasProgram: () => false };
 
-test("every kind of skip in a real Vitest report fails in CI and is only counted elsewhere", () => {
+test("in a real Vitest report, every failure is named and every skip fails in CI only", () => {
   const folder = realpathSync(mkdtempSync(path.join(os.tmpdir(), "receipts-skips-")));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   writeFileSync(
     path.join(folder, "some.test.js"),
     `test("passes", () => {});
-    test("fails", () => expect.fail());
+    test("fails", () => expect.fail("wrong sum"));
     test.runIf(false)("by condition", () => {});
     test("while running", ({ skip }) => skip());
     test.todo("todo");
@@ -33,18 +33,25 @@ test("every kind of skip in a real Vitest report fails in CI and is only counted
   );
   writeFileSync(path.join(folder, "none.test.js"), 'describe.skip("empty", () => {});');
   writeFileSync(path.join(folder, "broken.test.js"), 'throw new Error("cannot load");');
+  writeFileSync(
+    path.join(folder, "hook.test.js"),
+    'test("passes", () => {}); afterAll(() => { throw new Error("cannot clean up"); });',
+  );
   const args = ["run", "--globals", "--no-isolate", "--maxWorkers=1", "--reporter=json"];
   const vitest = inRoot("node_modules", "vitest", "vitest.mjs");
   spawnSync(process.execPath, [vitest, ...args, "--outputFile=report.json"], { cwd: folder });
   const text = readFileSync(path.join(folder, "report.json"), "utf8");
   const reports = [reportSchema.parse(JSON.parse(text))];
 
-  expect(tally(reports, folder)).toEqual({
-    unlistedSkips: [],
-    line: "1 passed, 2 failed, 5 skipped",
-  });
+  const { failures, ...counted } = tally(reports, folder);
+  expect(counted).toEqual({ unlistedSkips: [], line: "2 passed, 3 failed, 5 skipped" });
+  expect(failures.map((message) => message.split("\n", 2)).sort()).toEqual([
+    ["FAIL broken.test.js: the whole file", "  cannot load"],
+    ["FAIL hook.test.js: the whole file", "  cannot clean up"],
+    ["FAIL some.test.js: fails", "  AssertionError: wrong sum"],
+  ]);
   const { unlistedSkips, line } = tally(reports, folder, thisMachine());
-  expect(line).toBe("1 passed, 7 failed");
+  expect(line).toBe("2 passed, 8 failed");
   expect(unlistedSkips.map((message) => message.split(" was skipped")[0]).sort()).toEqual([
     'none.test.js: "the whole file"',
     'some.test.js: "block inside"',

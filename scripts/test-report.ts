@@ -10,7 +10,15 @@ export const reportSchema = z.object({
       /** The absolute path of the test file. */
       name: z.string(),
       status: z.string(),
-      assertionResults: z.array(z.object({ fullName: z.string(), status: z.string() })),
+      /** Why the file failed outside its tests: while it loaded, or in a hook. */
+      message: z.string().optional(),
+      assertionResults: z.array(
+        z.object({
+          fullName: z.string(),
+          status: z.string(),
+          failureMessages: z.array(z.string()).nullish(),
+        }),
+      ),
     }),
   ),
 });
@@ -18,6 +26,8 @@ export const reportSchema = z.object({
 export type Report = z.output<typeof reportSchema>;
 
 export type Tally = {
+  /** One message for each failed test, with the start of its error. */
+  readonly failures: readonly string[];
   /** One message for each skip that counts as a failure. */
   readonly unlistedSkips: readonly string[];
   /** The closing line, such as `7 passed, 0 failed, 1 skipped`. */
@@ -42,6 +52,7 @@ export function tally(reports: readonly Report[], root: string, strictOn?: Machi
   const counts = [`${count("passed")} passed`, `${count("failed") + unlisted.length} failed`];
   if (skipped.length > unlisted.length) counts.push(`${skipped.length - unlisted.length} skipped`);
   return {
+    failures: tests.filter(({ status }) => status === "failed").map(describeFailure),
     unlistedSkips: unlisted.map(
       ({ file, title }) =>
         `${file}: "${title}" was skipped in CI. Make it run, or list it in scripts/allowed-skips.ts.`,
@@ -50,16 +61,37 @@ export function tally(reports: readonly Report[], root: string, strictOn?: Machi
   };
 }
 
-type Test = { readonly file: string; readonly title: string; readonly status: string };
+type Test = {
+  readonly file: string;
+  readonly title: string;
+  readonly status: string;
+  readonly error: string | undefined;
+};
+
+const errorLinesMax = 8;
+
+function describeFailure({ file, title, error = "" }: Test): string {
+  const lines = error.split("\n").filter((line) => line.trim() !== "");
+  const shown = lines.slice(0, errorLinesMax).map((line) => `  ${line}`);
+  return [`FAIL ${file}: ${title}`, ...shown].join("\n");
+}
 
 function testsOf({ testResults }: Report, root: string): readonly Test[] {
-  return testResults.flatMap(({ name, status, assertionResults }) => {
+  return testResults.flatMap(({ name, status, message, assertionResults }) => {
     const file = path.relative(root, name);
-    if (assertionResults.length > 0) {
-      return assertionResults.map((test) => ({ file, title: test.fullName, status: test.status }));
+    const tests = assertionResults.map((test) => ({
+      file,
+      title: test.fullName,
+      status: test.status,
+      error: test.failureMessages?.[0],
+    }));
+    const whole = { file, title: "the whole file", error: message };
+    // The file could not be loaded, or a hook failed.
+    if (status === "failed" && !tests.some((test) => test.status === "failed")) {
+      return [...tests, { ...whole, status }];
     }
-    // The file could not be loaded, or it skipped a block before declaring any test.
-    return [{ file, title: "the whole file", status: status === "failed" ? status : "skipped" }];
+    // A file without tests skipped a block before declaring any.
+    return tests.length > 0 ? tests : [{ ...whole, status: "skipped" }];
   });
 }
 

@@ -98,7 +98,7 @@ async function runTests(
   return { ...ended, report: text === undefined ? text : reportSchema.parse(JSON.parse(text)) };
 }
 
-/** Prints what was collected and the counts of all runners. Returns the exit status. */
+/** Prints what was collected, the failed tests and the counts of all runners. Returns the exit status. */
 function summarise(runners: readonly Tested[], skipsFail: boolean): number {
   for (const { output, report, status } of runners) {
     if (output !== "") say(output);
@@ -106,7 +106,10 @@ function summarise(runners: readonly Tested[], skipsFail: boolean): number {
       complain(`test: a test runner exited with code ${status} and wrote no report.`);
   }
   const reports = runners.flatMap(({ report }) => report ?? []);
-  const { unlistedSkips, line } = tally(reports, inRoot(), skipsFail ? thisMachine() : undefined);
+  const machine = skipsFail ? thisMachine() : undefined;
+  const { failures, unlistedSkips, line } = tally(reports, inRoot(), machine);
+  // One runner's failures are thousands of lines up by now, and log viewers often show only the end.
+  for (const message of failures) say(message);
   for (const message of unlistedSkips) complain(message);
   say(line);
   if (unlistedSkips.length > 0) return 1;
