@@ -1,5 +1,5 @@
 import { execFile } from "node:child_process";
-import { mkdir, rm } from "node:fs/promises";
+import { mkdir, mkdtemp, rm } from "node:fs/promises";
 import path from "node:path";
 import { promisify } from "node:util";
 import type { programsTakenHome } from "@receipts/formats/site/take-home.ts";
@@ -89,11 +89,20 @@ export async function programPackage(program: Program): Promise<NpmPackage> {
   return { name, version, bytes };
 }
 
-async function makePackage(program: Program): Promise<NpmPackage> {
+/** Builds a program's npm package without the cache. Several processes may do so at once. */
+export async function makePackage(program: Program): Promise<NpmPackage> {
+  await mkdir(inRoot("build", "packages"), { recursive: true });
+  // Source maps have paths relative to this directory, so its depth is fixed.
+  const staging = await mkdtemp(inRoot("build", "packages", `${program}-staging-`));
+  try {
+    return await packFrom(path.join(staging, "bin"), program);
+  } finally {
+    await rm(staging, { recursive: true, force: true });
+  }
+}
+
+async function packFrom(bin: string, program: Program): Promise<NpmPackage> {
   const { folder, kept, example, readme } = contents[program];
-  const bin = inRoot("build", "packages", program, "bin");
-  await rm(path.dirname(bin), { recursive: true, force: true });
-  await mkdir(bin, { recursive: true });
   const bundled = [...(await bundleProgram(program, bin, { asPackage: true }))];
   for (const [name, module] of Object.entries(librariesOf(program))) {
     if (!alsoCommonJs.includes(name)) continue;

@@ -1,4 +1,5 @@
 import { execFileSync, spawnSync } from "node:child_process";
+import { hash } from "node:crypto";
 import {
   existsSync,
   mkdtempSync,
@@ -10,8 +11,10 @@ import {
 } from "node:fs";
 import { tmpdir } from "node:os";
 import path from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
 import { repositoryFields } from "../../scripts/pack/npm-package.ts";
+import { makePackage, programPackage } from "../../scripts/pack/program-package.ts";
 
 const programs = ["yichus", "evenly"] as const;
 const packages = path.resolve("build", "packages");
@@ -209,4 +212,14 @@ describe("the repository fields of a package", () => {
   test("are omitted when the address is unknown", () => {
     expect(fieldsWith("")).toEqual({});
   });
+});
+
+test("two builds of one package that overlap give the same bytes as one build alone", async () => {
+  const first = makePackage("evenly");
+  // The second starts while the first is writing its bundle.
+  const second = sleep(300).then(() => makePackage("evenly"));
+  const digests = (await Promise.all([first, second, programPackage("evenly")])).map(({ bytes }) =>
+    hash("sha256", bytes),
+  );
+  expect(new Set(digests).size).toBe(1);
 });
