@@ -102,6 +102,26 @@ test.skipIf(!canSandbox())(
   },
 );
 
+test.skipIf(!canSandbox())(
+  "in bubblewrap, a socket that vanishes before it is hidden leaves no file behind",
+  async () => {
+    const cwd = project();
+    const gone = join(cwd, "gone");
+    mkdirSync(gone);
+    const server = createServer().listen(join(gone, "socket"));
+    await once(server, "listening");
+    // Removes the socket after yichus has listed it, and starts the real bwrap.
+    const wrapper = `#!/bin/sh
+case "$*" in *"${gone}"*) rm -r '${gone}' ;; esac
+PATH=\${PATH#*:} exec bwrap "$@"`;
+    writeFileSync(join(cwd, "bwrap"), wrapper, { mode: 0o755 });
+    const env = { PATH: `${cwd}:${process.env["PATH"]}` };
+    await race(cwd, ["--setup", "touch ran", ...commands], env).ended;
+    server.close();
+    expect(readdirSync(cwd).sort()).toEqual(["bwrap", "ran", "tmp"]);
+  },
+);
+
 test("with --no-sandbox, such a setup reaches them all, after a warning", async () => {
   const { reached, stderr } = await reachedBySetup(["--no-sandbox"]);
   expect(reached).toEqual(["socket", "sqlite", "tcp"]);

@@ -23,7 +23,7 @@ const isolation = [
 const variants = [[...isolation, "--unshare-pid", "--proc", "/proc"], isolation];
 
 /** A socket can vanish between the listing and the mount. */
-const attemptsMax = 3;
+const attemptsMax = 10;
 
 /** Returns whether this process is the copy inside the sandbox. */
 export function isSandboxed(): boolean {
@@ -74,13 +74,14 @@ async function runInside(
   variant: readonly string[],
   directory: string,
 ): Promise<number | undefined> {
+  const files = new Set([".", directory].flatMap(sqliteFiles));
+  // A mount creates its target if that is missing, on the host. Binding a socket to itself first fails instead.
   const masks = [
-    ...hostSockets().flatMap((path) => ["--ro-bind", "/dev/null", path]),
-    ...[...new Set([".", directory].flatMap(sqliteFiles))].flatMap((path) => [
-      "--ro-bind",
-      path,
-      path,
-    ]),
+    ...[...files].flatMap(readOnly),
+    ...hostSockets()
+      // The sandbox has a /dev of its own.
+      .filter((path) => !path.startsWith("/dev/"))
+      .flatMap((path) => [...readOnly(path), "--ro-bind", "/dev/null", path]),
   ];
   // The shell reports on descriptor 3 that the sandbox is set up, and takes standard error from descriptor 4.
   const enter = ["/bin/sh", "-c", 'echo >&3; exec "$@" 2>&4 3>&- 4>&-', "sh"];
@@ -96,4 +97,8 @@ async function runInside(
   const [code, signal] = (await once(child, "close")) as [number | null, NodeJS.Signals];
   if (code === null) return 128 + constants.signals[signal];
   return hasStarted ? code : undefined;
+}
+
+function readOnly(path: string): readonly string[] {
+  return ["--ro-bind", path, path];
 }
