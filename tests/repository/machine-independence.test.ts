@@ -21,8 +21,13 @@ const askings: readonly (readonly [string, RegExp, string, readonly string[]])[]
     /\bMath\.random\b|\brandom(?:Bytes|Int|UUID)\(|\bgetRandomValues\(/,
     "crypto.getRandomValues(bytes)",
     // Names of unfinished cache files, stamps of what a person appends, which no run of the manifest does, and the
-    // password of the race proxy.
-    ["ledger/journal/random-bits.ts", "lib/disk/cache.ts", "solver/race/proxy/listen.ts"],
+    // ports and the password of an application race.
+    [
+      "ledger/journal/random-bits.ts",
+      "lib/disk/cache.ts",
+      "solver/race/application/ports.ts",
+      "solver/race/proxy/listen.ts",
+    ],
   ],
   [
     "the clock",

@@ -3,8 +3,9 @@ import type { Read } from "../file/program.ts";
 import { computingMsMax, idleMsMax } from "../limits.ts";
 import { CallFailure, RaceProblem } from "../problem.ts";
 import type { Work, WorkContext } from "../proxy/proxied-call.ts";
-import { type Address, findListener, freePort, send } from "./http.ts";
+import { send } from "./http.ts";
 import type { RequestSettings } from "./parse-call.ts";
+import { type Address, findListener, reservePort } from "./ports.ts";
 import type { Processes, Started } from "./processes.ts";
 import { unreachableHint } from "./sandbox.ts";
 
@@ -73,8 +74,9 @@ export function requestCall(
     isDown: () => address === undefined || server?.hasExited() === true,
     boot: async () => {
       await server?.stop();
-      const port = await freePort();
+      const { port, release } = await reservePort();
       server = launcher.processes.start(serve, { ...launcher.env, PORT: String(port) });
+      void server.exited.then(release);
       address = await untilListening(server, port);
     },
     stop: async () => {

@@ -1,38 +1,12 @@
-import { once } from "node:events";
 import { request } from "node:http";
-import { type AddressInfo, connect, createServer } from "node:net";
 import type { RequestSettings } from "./parse-call.ts";
-
-/** A loopback address and a port. */
-export type Address = { readonly host: string; readonly port: number };
+import type { Address } from "./ports.ts";
 
 /** `status` is `undefined` if the connection broke before the response was complete. */
 export type Response = { readonly status: number | undefined; readonly excerpt: string };
 
 const bodyCharactersMax = 50_000;
 const excerptCharactersMax = 300;
-
-export async function freePort(): Promise<number> {
-  const server = createServer();
-  await once(server.listen(0, "127.0.0.1"), "listening");
-  const { port } = server.address() as AddressInfo;
-  await once(server.close(), "close");
-  return port;
-}
-
-/** Returns the loopback address on which a port accepts connections. `localhost` may mean either. */
-export async function findListener(port: number): Promise<Address | undefined> {
-  for (const host of ["127.0.0.1", "::1"]) {
-    const socket = connect(port, host);
-    const isOpen = await once(socket, "connect").then(
-      () => true,
-      () => false,
-    );
-    socket.destroy();
-    if (isOpen) return { host, port };
-  }
-  return undefined;
-}
 
 /** Sends a request on a new connection, and reads the whole response. It follows no redirect. */
 export function send(
