@@ -19,7 +19,11 @@ while IFS= read -r line; do
       processes=$left ;;
   esac
 done
-for each in $processes; do kill -s "\${each%%:*}" -- "\${each#*:}"; done
+for each in $processes; do
+  kill -s "\${each%%:*}" -- "\${each#*:}"
+  # A suspended process handles the signal only after it continues.
+  kill -s CONT -- "\${each#*:}"
+done
 for each in $processes; do
   tries=0
   while kill -0 "\${each#*:}" && [ $tries -lt 100 ]; do tries=$((tries + 1)); sleep 0.1; done
