@@ -1,10 +1,10 @@
 import { spawnSync } from "node:child_process";
-import { mkdtempSync, writeFileSync } from "node:fs";
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { runOverFiles } from "@receipts/command-line/run-over-files.ts";
 import type { Streams } from "@receipts/command-line/world.ts";
-import { expect, test } from "vitest";
+import { afterAll, expect, test } from "vitest";
 import { yichus } from "../command-line.ts";
 
 const programs = `package Programs
@@ -52,6 +52,7 @@ number = 1
 `;
 
 const folder = mkdtempSync(join(tmpdir(), "yichus-run-"));
+afterAll(() => rmSync(folder, { recursive: true }));
 const file = join(folder, "programs.bosatsu");
 writeFileSync(file, programs);
 

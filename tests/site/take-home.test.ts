@@ -99,7 +99,8 @@ test("what is not the same is told at its line", async () => {
     [path.join(home, "package", "rerun.mjs")],
     {
       encoding: "utf8",
-      env: { PATH: path.join(scratch, "bin") },
+      // A rerun that differs leaves its output in the temporary directory.
+      env: { PATH: path.join(scratch, "bin"), TMPDIR: scratch },
     },
   );
   expect(status).toBe(1);
