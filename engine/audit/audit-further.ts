@@ -1,7 +1,7 @@
-import { mkdtemp, rm } from "node:fs/promises";
+import { rm } from "node:fs/promises";
 import os from "node:os";
 import path from "node:path";
-import { removeAfterUs } from "@receipts/disk/cleanup-on-exit.ts";
+import { temporaryDirectory } from "@receipts/disk/cleanup-on-exit.ts";
 import {
   decodeManifest,
   isInexact,
@@ -66,8 +66,7 @@ export async function auditFurther(
     const problems = [...report.problems, problem("could not check", manifestName, sentence)];
     return { ...report, problems, status: statusOf(problems) };
   }
-  const scratch = await mkdtemp(path.join(os.tmpdir(), "receipts-audit-"));
-  removeAfterUs(scratch);
+  const scratch = temporaryDirectory(path.join(os.tmpdir(), "receipts-audit-"));
   try {
     const { found, lacking } = await auditRuns({ place, manifest, scratch }, options);
     const problems = [...report.problems, ...found];

@@ -1,5 +1,7 @@
 import { type ChildProcess, spawn } from "node:child_process";
+import { randomBytes } from "node:crypto";
 import { once } from "node:events";
+import { mkdirSync } from "node:fs";
 import { Socket } from "node:net";
 
 /**
@@ -36,6 +38,17 @@ done
 `;
 
 let input: Socket | undefined;
+
+/**
+ * Creates a directory as `mkdtemp` does, and has it removed when this process is over. The name is registered
+ * first, so that a signal cannot leave the directory behind.
+ */
+export function temporaryDirectory(prefix: string): string {
+  const directory = prefix + randomBytes(6).toString("hex");
+  removeAfterUs(directory);
+  mkdirSync(directory, { mode: 0o700 });
+  return directory;
+}
 
 /** Has a folder removed, with a disk that is mounted there, when this process is over. */
 export function removeAfterUs(folder: string): void {

@@ -1,9 +1,9 @@
-import { chmodSync, mkdtempSync, rmSync } from "node:fs";
+import { chmodSync, rmSync } from "node:fs";
 import type { Socket } from "node:net";
 import { connect, createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { removeAfterUs } from "@receipts/disk/cleanup-on-exit.ts";
+import { temporaryDirectory } from "@receipts/disk/cleanup-on-exit.ts";
 import type { Installation } from "@receipts/postgres/installations.ts";
 import type { RandomBits } from "../../ledger/journal/uuidv7.ts";
 import { openPostgres } from "../../ledger/store/postgres.ts";
@@ -19,8 +19,7 @@ const SOCKET = ".s.PGSQL.5432";
  */
 export async function cutConnection(installation: Installation): Promise<Stage> {
   const server = await startServer(installation);
-  const folder = mkdtempSync(join(tmpdir(), "evenly-line-"));
-  removeAfterUs(folder);
+  const folder = temporaryDirectory(join(tmpdir(), "evenly-line-"));
   chmodSync(folder, 0o755);
   let random: RandomBits | undefined;
   let struck = 0;

@@ -20,11 +20,12 @@ const askings: readonly (readonly [string, RegExp, string, readonly string[]])[]
     "random numbers",
     /\bMath\.random\b|\brandom(?:Bytes|Int|UUID)\(|\bgetRandomValues\(/,
     "crypto.getRandomValues(bytes)",
-    // Names of unfinished cache files, stamps of what a person appends, which no run of the manifest does, and the
-    // ports and the password of an application race.
+    // Names of unfinished cache files and temporary directories, stamps of what a person appends, which no run of
+    // the manifest does, and the ports and the password of an application race.
     [
       "ledger/journal/random-bits.ts",
       "lib/disk/cache.ts",
+      "lib/disk/cleanup-on-exit.ts",
       "solver/race/application/ports.ts",
       "solver/race/proxy/listen.ts",
     ],
