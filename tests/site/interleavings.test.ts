@@ -216,7 +216,8 @@ test("the address carries demo, edits and step to another page", async () => {
   expect(await lab.bench.locator("select").inputValue()).toBe("interleaving/lost-update-mended");
   const { now } = scrubOf(lab.bench.locator("#schedule-here"));
   await expect.poll(() => now.getAttribute("data-step")).toBe("3");
-  expect(new URL(other.url()).hash).toBe(hash);
+  // The step is shown first. The address follows once the edits are compressed.
+  await expect.poll(() => new URL(other.url()).hash).toBe(hash);
 });
 
 test.each([
