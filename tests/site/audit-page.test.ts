@@ -291,9 +291,13 @@ test("an input that the reader changes makes its runs edited, never bad", async 
   await page.locator("audit-here .edit select").selectOption(input);
   const field = page.locator("audit-here .edit textarea");
   await expect.poll(() => field.inputValue()).toMatch(/^\[/);
-  await field.fill((await field.inputValue()).replace(/"amount": "\d+"/, '"amount": "1"'));
+  const edited = (await field.inputValue()).replace(/"amount": "\d+"/, '"amount": "1"');
+  await field.fill(edited);
+  // The file arrives once more, after the edit.
+  await page.locator("audit-here .edit select").selectOption(input);
   await toggle("Include pages");
   expect(await result()).toContain("Result: edited.");
+  expect(await field.inputValue()).toBe(edited);
   expect(await rowsWith("bad")).toEqual([]);
   const readers = repeatable.filter(({ materials }) =>
     materials.some(({ name }) => name === input),

@@ -28,9 +28,11 @@ export function editField(
       const text = await read(path);
       // Another file may have been chosen meanwhile.
       if (path !== choice.value) return;
+      status.textContent = "";
+      // A file that was chosen twice arrives twice. The second copy must not replace the reader's edit.
+      if (path === published.path) return;
       published = { path, text };
       field.value = published.text;
-      status.textContent = "";
     } catch {
       status.textContent = words.editUnreachable;
     }
