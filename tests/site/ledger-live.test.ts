@@ -278,6 +278,7 @@ describe("an open ledger", () => {
     await console.locator("textarea").press("Control+Enter");
     await console.getByRole("button", { name: "Stop" }).press("Enter");
     await console.getByText("you stopped it").waitFor();
+    expect(await page.locator("ledger-live").getAttribute("aria-busy")).toBeNull();
     expect(await console.textContent()).toContain("restarted, and your steps were replayed");
     expect(await console.locator("button.go").evaluate((it) => it === document.activeElement)).toBe(
       true,

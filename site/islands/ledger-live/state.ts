@@ -90,8 +90,10 @@ export async function ledgerState(session: Session, host: HTMLElement): Promise<
       try {
         fill(result, await work());
       } catch (problem) {
-        fill(result, await reopened(session, problem));
+        const outcome = await reopened(session, problem);
         await refresh().catch(() => undefined);
+        // Report last: a press is ignored until this work ends.
+        fill(result, outcome);
       } finally {
         busy = false;
         host.removeAttribute("aria-busy");
