@@ -42,6 +42,9 @@ async function said(mark: string): Promise<string> {
   return (await status.textContent()) ?? "";
 }
 
+/** Waits for completion, go-to-definition and renaming, which load after the editor opens. */
+const namesLoaded = () => bench().locator(".cm-content[aria-autocomplete]").waitFor();
+
 const generate = () => bench().locator("input[name=batch][value=generated]").check();
 
 async function decide(settings: Readonly<Record<string, string>> = {}): Promise<void> {
@@ -221,12 +224,31 @@ describe("the editor", () => {
     expect(await shownLines().evaluate(hasFocusInShadow)).toBe(false);
   });
 
+  test("keeps the focus on a listed problem when the sources are checked again", async () => {
+    await open();
+    await button("editor").press("Enter");
+    await shownLines().press("Control+End");
+    await page.keyboard.type("x");
+    await bench().locator(".flaws button").first().waitFor();
+    const focused = await bench().evaluateHandle((host) => {
+      const flaw = host.querySelector<HTMLElement>(".flaws button");
+      flaw?.focus();
+      // A changed setting starts another check, which replaces the list.
+      host.dispatchEvent(new Event("change"));
+      return flaw;
+    });
+    await expect.poll(() => focused.evaluate((it) => it?.isConnected)).toBe(false);
+    await page.keyboard.press("Enter");
+    expect(await shownLines().evaluate(hasFocusInShadow)).toBe(true);
+  });
+
   test("names a mistake, goes to a definition, and renames it in three files", async () => {
     await open();
     await button("editor").press("Enter");
     await shownLines().waitFor();
     const tab = (name: string) => bench().locator(`[role=tab][data-tab=${name}]`);
     await tab("handlers").click();
+    await namesLoaded();
     await shownLines().locator("span", { hasText: "Transfer" }).last().click();
     await page.keyboard.type("x");
     await bench().locator(".flaws button", { hasText: "Tr" }).first().waitFor();
@@ -258,6 +280,7 @@ describe("the editor", () => {
     await open();
     await button("editor").press("Enter");
     await bench().locator("[role=tab][data-tab=ledger]").click();
+    await namesLoaded();
     await shownLines().focus();
     await page.keyboard.press("Control+End");
     await page.keyboard.type("\nmore   = render_J");

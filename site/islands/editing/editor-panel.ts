@@ -78,7 +78,7 @@ export function editorPanel<Name extends string>(host: HTMLElement, options: Pan
         return name === undefined ? [] : [{ ...it, name }];
       });
       editor?.setFlaws(flaws);
-      fill(list, findingList(findings, goTo));
+      refill(list, findingList(findings, goTo));
     },
     mark: (name: Name, at: { readonly line: number; readonly column: number }) => {
       tabs.select(name);
@@ -87,6 +87,14 @@ export function editorPanel<Name extends string>(host: HTMLElement, options: Pan
     unmark: () => editor?.unmark(),
     focus: () => editor?.focus(),
   };
+}
+
+/** Replaces the list of problems. If a problem has the focus, the one that takes its place gets it. */
+function refill(list: HTMLElement, content: Content): void {
+  const buttons = () => [...list.querySelectorAll("button")];
+  const focused = buttons().findIndex((it) => it.matches(":focus"));
+  fill(list, content);
+  if (focused !== -1) (buttons()[focused] ?? buttons().at(-1))?.focus({ preventScroll: true });
 }
 
 function findingList({ placed, printed }: Findings, goTo: (finding: Finding) => void): Content {
