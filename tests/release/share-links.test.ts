@@ -79,6 +79,8 @@ async function editedFiles(bench: Locator, url: string): Promise<readonly string
   const opener = bench.locator('button[data-does="editor"][aria-expanded="false"]');
   if (names.length > 0 && (await opener.count()) > 0) await opener.press("Enter");
   for (const name of names) {
+    // `press` does not wait for a hidden tab. Its key would go to the opener, and close the editor again.
+    await editor.waitFor();
     await bench.locator(`[role=tab][data-tab=${name}]`).press("Enter");
     await editor.getByText(`shared-${name}`).waitFor();
   }
