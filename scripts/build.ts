@@ -187,7 +187,7 @@ async function build(options: Options): Promise<number> {
     since,
     builders,
     kept,
-    own: await ownParts(takeHome),
+    own: await ownParts(takeHome, packages),
   });
   await writeAttestInputs(folder, rerun, workflowLog());
   const problems = checkSite(folder, base, rerun.after.runs);

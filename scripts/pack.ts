@@ -1,6 +1,7 @@
 import { mkdir, writeFile } from "node:fs/promises";
 import { say } from "@receipts/command-line/terminal.ts";
 import { packageFile } from "@receipts/formats/site/take-home.ts";
+import project from "../package.json" with { type: "json" };
 import { readArguments } from "./arguments.ts";
 import { allPackages } from "./pack/all-packages.ts";
 import { inRoot } from "./paths.ts";
@@ -11,7 +12,7 @@ Builds four npm packages into build/packages/: yichus, evenly, receipts and rece
 integration). Each is bundled as JavaScript and includes a README assembled from docs/ and the licences of
 the bundled code. yichus and evenly also include an example and a man page.
 
-To install one: npm install ./build/packages/yichus-0.1.0.tgz
+To install one: npm install ./build/packages/${packageFile("yichus", project.version)}
 
 The packages link to the repository if RECEIPTS_REPOSITORY or GitHub Actions provides its URL.
 

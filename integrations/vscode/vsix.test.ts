@@ -12,7 +12,7 @@ test("an archive names what it is, escaped, and holds its files below extension/
     "extension/README.md",
   ]);
   const manifest = entries[0]?.text ?? "";
-  expect(manifest).toContain('Id="bosatsu" Version="0.1.0" Publisher="receipts"');
+  expect(manifest).toContain(`Id="bosatsu" Version="${self.version}" Publisher="receipts"`);
   expect(manifest).toContain("a &lt; b &amp; &quot;c&quot;");
   const endings = entries[1]?.text ?? "";
   for (const ending of [".md", ".json", ".cjs", ".mjs", ".txt"])

@@ -2,14 +2,22 @@ import { readFile } from "node:fs/promises";
 import { documentSchemas } from "@receipts/formats/documents.ts";
 import { schemaTexts } from "@receipts/formats/json/published-schema.ts";
 import { movedSources } from "@receipts/formats/site/moved-sources.ts";
+import { programFile } from "@receipts/formats/site/take-home.ts";
 import type { OwnParts } from "receipts/publishing/index.ts";
+import type { NpmPackage } from "../pack/npm-package.ts";
 import { inRoot } from "../paths.ts";
+
+/** The versions in the download URLs of earlier releases. Those URLs serve the current packages. */
+const formerVersions = ["0.1.0"];
 
 /**
  * Returns what this site publishes beside its runs: schemas, the second opinion, and what a reader takes
  * home.
  */
-export async function ownParts(takeHome: ReadonlyMap<string, Buffer>): Promise<OwnParts> {
+export async function ownParts(
+  takeHome: ReadonlyMap<string, Buffer>,
+  packages: readonly NpmPackage[] = [],
+): Promise<OwnParts> {
   const opinion = "second_opinion.py";
   const schemas = [...schemaTexts(documentSchemas)].map(
     ([name, text]) => [name, Buffer.from(text)] as const,
@@ -17,12 +25,16 @@ export async function ownParts(takeHome: ReadonlyMap<string, Buffer>): Promise<O
   const moved = [...movedSources].map(
     async ([from, to]) => [`sources/${from}`, await readFile(inRoot(to))] as const,
   );
+  const formerDownloads = formerVersions.flatMap((version) =>
+    packages.map(({ name, bytes }) => [programFile(name, version), bytes] as const),
+  );
   return {
     name: "Receipts",
     files: new Map([
       [opinion, await readFile(inRoot("scripts", "audit", opinion))],
       ...schemas,
       ...takeHome,
+      ...formerDownloads,
     ]),
     formerFiles: new Map(await Promise.all(moved)),
     packages: ["astro", "esbuild", "zod", "@electric-sql/pglite"],

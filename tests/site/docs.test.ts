@@ -5,6 +5,7 @@ import { receipts } from "../../engine/command-line.ts";
 import { evenlyInShell } from "../../ledger/shell-commands.ts";
 import type { Command } from "../../lib/command-line/table.ts";
 import { flagText } from "../../lib/command-line/words.ts";
+import project from "../../package.json" with { type: "json" };
 import { originalOf, pathOfFile } from "../../site/docs/paths.ts";
 import { yichusInShell } from "../../solver/shell-commands.ts";
 import { codeBlocksOf } from "../packages/code-blocks.ts";
@@ -124,7 +125,7 @@ describe("in a browser", () => {
     await page.getByRole("status").getByText("Copied").waitFor();
     const copied = await page.evaluate(() => navigator.clipboard.readText());
     const [, url = ""] = /^curl -fL -O (\S+) && npm install [^\n]*\.tgz$/.exec(copied) ?? [];
-    expect(url).toBe(site.address("programs/yichus-0.1.0.tgz"));
+    expect(url).toBe(site.address(`programs/yichus-${project.version}.tgz`));
   });
 
   test("the copy button of a transcript copies the command without its output", async () => {
