@@ -32,7 +32,7 @@ function decodedRuns(manifestText: string, reportText: string): readonly ShownRu
   const report = rerunReportSchema.parse(JSON.parse(reportText));
   return manifest.runs.map((run) => {
     const row = report.runs.find(({ id }) => id === run.id);
-    return { run, verdict: row?.verdict ?? "unknown", findings: row?.findings ?? [] };
+    return { run, verdict: row?.verdict ?? "unavailable", findings: row?.findings ?? [] };
   });
 }
 
@@ -52,9 +52,9 @@ export function sandboxOf({ id }: Run): Sandbox | undefined {
   return decodeSandboxes(repositoryText(`artifacts/${sandboxesName}`)).get(id);
 }
 
-/** Counts all runs, and those that reproduced the accepted result. */
-export function tally(runs: readonly ShownRun[]): { readonly all: number; readonly good: number } {
-  return { all: runs.length, good: runs.filter(({ verdict }) => verdict === "good").length };
+/** Returns whether all of these runs were executed for this build. Otherwise a page must not say that they ran. */
+export function wereExecuted(...ids: readonly string[]): boolean {
+  return ids.every((id) => runNamed(id).verdict !== "unavailable");
 }
 
 function required(path: string): string {

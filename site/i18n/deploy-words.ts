@@ -16,7 +16,7 @@ const en = {
   onHome: "Changes since the last deploy",
   buildersTitle: "Independent builds",
   buildersHelp:
-    "Each of these machines executed the whole manifest and compared its outputs with the accepted results. The first one built this site.",
+    "Each of these machines executed the manifest, except for runs marked “not run”, and compared its outputs with the accepted results. The first one built this site.",
   machine: "Machine",
   said: "Verdicts",
   log: "log",
@@ -37,9 +37,9 @@ const ja: typeof en = {
   more: (count) => `ほか ${count} か所`,
   files: "同じ内容のデータ",
   onHome: "前回の公開から変わったこと",
-  buildersTitle: "すべてを実行したマシン",
+  buildersTitle: "実行したマシン",
   buildersHelp:
-    "どれも単独でマニフェストの全行を実行し、承認済みのバイト列と比べました。最初の一台がこのサイトをビルドしています。",
+    "どれも単独でマニフェストを実行し（「未実行」のものを除く）、承認済みのバイト列と比べました。最初の一台がこのサイトをビルドしています。",
   machine: "マシン",
   said: "判定",
   log: "ログ",

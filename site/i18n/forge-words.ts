@@ -7,7 +7,7 @@ const en = {
   invitation: "Try it on this one.",
   label: (file: string): readonly [string, string] => [file, ": a program’s output. Edit it."],
   same: "Output matches",
-  sameMeans: "The program produced exactly these bytes again when this site was built.",
+  sameMeans: "The accepted output of the program has exactly these bytes.",
   changed: (line: number) => `Changed on line ${line}`,
   changedMeans: (digits: number, all: number) =>
     `${digits} of ${all} digits now differ. No SHA-256 collision is known.`,
@@ -41,7 +41,7 @@ const ja: ForgeWords = {
   invitation: "このファイルで試してください。",
   label: (file) => [file, "：プログラムの出力です。書き換えてみてください。"],
   same: "承認済みの内容と一致",
-  sameMeans: "プログラムが書き出した内容です。サイトのビルド時にも、同じ内容になりました。",
+  sameMeans: "プログラムの承認済みの出力と、バイト単位で同じ内容です。",
   changed: (line) => `${line}行目が変わりました`,
   changedMeans: (digits, all) =>
     `${all}桁のうち${digits}桁が変わりました。同じ値になる2つの文章は、まだ見つかっていません。`,

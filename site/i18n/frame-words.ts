@@ -1,3 +1,5 @@
+import type { RunTally } from "../data/run-tally.ts";
+
 const en = {
   siteName: "Receipts",
   tagline: "An engineering site whose numbers are computed at build time, never typed.",
@@ -21,12 +23,19 @@ const en = {
     light: "Theme: light. Switch to dark.",
     dark: "Theme: dark. Switch to system.",
   },
-  tally: (all: number, good: number) => `${all} ${all === 1 ? "run" : "runs"}, ${good} reproduced`,
+  tally: ({ all, good, notRun, mark }: RunTally) =>
+    [
+      ...(mark === "unavailable" ? [] : [`${all} ${all === 1 ? "run" : "runs"}`]),
+      `${good} reproduced`,
+      ...(notRun > 0 ? [`${notRun} not run`] : []),
+    ].join(", "),
   minutes: (minutes: number) => `${minutes} min read`,
   team: "the Receipts team",
   by: (authors: readonly string[]) => `By ${authors.join(", ")}`,
   footer:
     "Every number with a dotted underline was computed at build time. The programs are published here with their inputs and outputs.",
+  footerNotRun:
+    "Every number with a dotted underline is a program’s output. Some runs were not executed for this build, and show their accepted results.",
   footerRepository: "Source repository",
   footerManifest: "Manifest",
   footerSums: "Checksums",
@@ -62,12 +71,17 @@ const ja: FrameWords = {
     light: "配色はライトです。ダークに切り替える",
     dark: "配色はダークです。システムに合わせる",
   },
-  tally: (all, good) => `${all}件の実行、一致${good}件`,
+  tally: ({ all, good, notRun, mark }) =>
+    notRun === 0
+      ? `${all}件の実行、一致${good}件`
+      : `${mark === "unavailable" ? "" : `${all}件中、`}一致${good}件、未実行${notRun}件`,
   minutes: (minutes) => `読了 約 ${minutes} 分`,
   team: "Receipts 編集部",
   by: (authors) => `文 ${authors.join("、")}`,
   footer:
     "点線の付いた数字は、サイトのビルド時にプログラムが出力したものです。プログラムと入力と結果を、すべて公開しています。",
+  footerNotRun:
+    "点線の付いた数字は、プログラムが出力したものです。このビルドで実行していないものは、承認済みの結果を表示しています。",
   footerRepository: "ソースのリポジトリ",
   footerManifest: "マニフェスト",
   footerSums: "チェックサム",

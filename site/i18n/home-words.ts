@@ -87,6 +87,8 @@ const en = {
   allRuns: "List all runs",
   allGood:
     "Each run started in an empty directory with only its declared inputs, and reproduced the accepted output byte for byte. Any difference would have failed the build.",
+  someNotRun:
+    "Some runs were not executed for this build, so their pages show the accepted results. No executed run differs from its accepted result.",
   notAllGood: "Some runs did not reproduce the accepted result. The audit page has the details.",
   toAudit: "All runs, with digests",
   verifyTitle: "How to verify a number",
@@ -176,6 +178,8 @@ const ja: typeof en = {
   allRuns: "実行の一覧",
   allGood:
     "どの実行も、宣言した入力だけがある空のディレクトリで起動し、承認済みの内容とバイト単位で同じ結果になりました。1件でも違えば、ビルドは失敗します。",
+  someNotRun:
+    "このビルドで実行していないものは、承認済みの結果を表示しています。実行したものに、承認済みの結果との違いはありません。",
   notAllGood: "承認済みの結果と違う実行があります。詳しくは監査ページをご覧ください。",
   toAudit: "すべての実行とダイジェスト",
   verifyTitle: "数字を検証する方法",

@@ -31,6 +31,8 @@ const en = {
       "The in-browser audit requires JavaScript. The commands below run the same checks without it.",
     tableTitle: (runs: number) => `The ${runs} runs behind this site`,
     lede: "Each run started in an empty directory with only its declared inputs, and had to reproduce the accepted output. Any difference would have blocked this deploy.",
+    ledeNotRun:
+      "Runs marked “not run” were not executed for this build, and show their accepted results. Every other run started in an empty directory with only its declared inputs, and had to reproduce the accepted output.",
     tableCaption: "Runs, in manifest order",
     wrote: "Outputs",
     checkTitle: "Audit from the command line",
@@ -83,8 +85,10 @@ const ja: typeof en = {
     ],
     hereNeedsScript:
       "ブラウザーで検証するにはJavaScriptが必要です。下のコマンドでも同じ検証ができます。",
-    tableTitle: (runs) => `サイトのビルド時に、${runs}件のプログラムを実行しました`,
+    tableTitle: (runs) => `このサイトの実行記録（${runs}件）`,
     lede: "どのプログラムも、指定された入力だけがある空のフォルダーで実行し、承認済みの内容とバイト単位で一致することを確認しました。1件でも一致しなければ、このサイトは更新されません。",
+    ledeNotRun:
+      "「未実行」のものはこのビルドでは実行しておらず、承認済みの結果を表示しています。それ以外は、指定された入力だけがある空のフォルダーで実行し、承認済みの内容と比較しました。",
     tableCaption: "実行の一覧（マニフェストの順）",
     wrote: "書いたもの",
     checkTitle: "このページを信用せずに検証する",

@@ -1,12 +1,12 @@
 const en = {
-  description: "Every command that this site reran at build time, grouped by subject.",
+  description: "Every command behind this site’s results, grouped by subject.",
   lede: "A run is a command with pinned inputs and outputs. Each run’s page shows its command, files and digests, and how to repeat it.",
   groups: "Groups of runs",
   toAudit: "Verify all runs in your browser",
 };
 
 const ja: typeof en = {
-  description: "このサイトがビルド時に再実行したすべてのコマンドを、分野別に掲載しています。",
+  description: "このサイトの結果の元になるすべてのコマンドを、分野別に掲載しています。",
   lede: "実行記録は、入力と出力を固定したコマンドの記録です。各ページで、コマンド、ファイル、ダイジェスト、再実行の方法を確認できます。",
   groups: "実行記録のグループ",
   toAudit: "すべての実行をブラウザーで検証する",

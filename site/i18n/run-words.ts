@@ -7,7 +7,7 @@ const en = {
     bad: "different",
     fail: "failed",
     unknown: "unknown",
-    unavailable: "unavailable",
+    unavailable: "not run",
     edited: "edited",
   } satisfies Record<Verdict, string>,
   meanings: {
@@ -15,9 +15,10 @@ const en = {
     bad: "The output differs from the accepted result.",
     fail: "The run did not finish as declared.",
     unknown: "The run finished, but it has no accepted result yet.",
-    unavailable: "The build machine lacks a requirement of this run. The accepted result is shown.",
+    unavailable: "This run was not executed for this build. The accepted result is shown.",
     edited: "The inputs have changed, and the new result is not accepted yet.",
   } satisfies Record<Verdict, string>,
+  notRunCaption: "Not run for this build: these are the accepted results.",
   sandbox: "Sandbox",
   sandboxes: {
     "bubblewrap+node":
@@ -41,8 +42,10 @@ const en = {
   pageOf: (name: string) => `page of ${name}`,
   inputs: "Inputs",
   inputsHelp: "The program ran in a directory that contained only these files.",
+  inputsHelpNotRun: "The accepted result was computed from these files.",
   outputs: "Outputs",
   outputsHelp: "The program wrote these files. Numbers on other pages come from them.",
+  outputsHelpNotRun: "These are the accepted outputs. Numbers on other pages come from them.",
   asTree: "Tree view",
   asText: "Text view",
   stdout: "Standard output",
@@ -96,7 +99,7 @@ const ja: typeof en = {
     bad: "不一致",
     fail: "失敗",
     unknown: "未承認",
-    unavailable: "実行不可",
+    unavailable: "未実行",
     edited: "編集済み",
   },
   meanings: {
@@ -104,9 +107,10 @@ const ja: typeof en = {
     bad: "承認済みの結果と一致しません。",
     fail: "宣言どおりに終了しませんでした。",
     unknown: "実行しましたが、承認済みの結果がまだありません。",
-    unavailable: "必要なものがないため、実行していません。表示は承認済みの結果です。",
+    unavailable: "このビルドでは実行していません。表示は承認済みの結果です。",
     edited: "ソースが変わりました。新しい結果はまだ承認されていません。",
   },
+  notRunCaption: "このビルドでは実行していません。表示は承認済みの結果です。",
   sandbox: "サンドボックス",
   sandboxes: {
     "bubblewrap+node":
@@ -131,9 +135,11 @@ const ja: typeof en = {
   pageOf: (name) => `ページ：${name}`,
   inputs: "入力",
   inputsHelp: "プログラムは、次のファイルだけを置いたフォルダーで実行しました。",
+  inputsHelpNotRun: "承認済みの結果は、次のファイルから計算したものです。",
   outputs: "出力",
   outputsHelp:
     "プログラムが書き出したファイルです。ほかのページの数字は、ここから読み取っています。",
+  outputsHelpNotRun: "承認済みの出力です。ほかのページの数字は、ここから読み取っています。",
   asTree: "ツリーで表示",
   asText: "テキストで表示",
   stdout: "標準出力",

@@ -31,7 +31,7 @@ export const english = {
   sandboxNone: "None. The command could read any file by its absolute path, and use the network.",
   outputs: "Outputs",
   inputs: "Inputs",
-  inputsHelp: "The command ran in a directory that contained only these files.",
+  inputsHelp: "The command runs in a directory that contains only these files.",
   withheld: "withheld: not published",
   fromRun: "output of {run}",
   libraries: "Libraries, which are not published: {names}",

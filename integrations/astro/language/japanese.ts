@@ -35,7 +35,7 @@ export const japanese: Words = {
     "なし。コマンドは絶対パスで任意のファイルを読み取れ、ネットワークも使える状態でした。",
   outputs: "書き出したもの",
   inputs: "読み込んだもの",
-  inputsHelp: "次のファイルだけを置いた空のフォルダーで実行しました。",
+  inputsHelp: "次のファイルだけを置いた空のフォルダーで実行します。",
   withheld: "非公開",
   fromRun: "{run} の出力",
   libraries: "公開していないライブラリ: {names}",

@@ -1,0 +1,12 @@
+import type { Language } from "../i18n/language.ts";
+import { runWords } from "../i18n/run-words.ts";
+import { wereExecuted } from "./runs.ts";
+
+/** Returns a caption that says these runs were executed for this build, or a notice if one was not. */
+export function executionCaption(
+  caption: string,
+  ids: readonly string[],
+  language: Language,
+): string {
+  return wereExecuted(...ids) ? caption : runWords[language].notRunCaption;
+}

@@ -1,0 +1,19 @@
+import { expect, test } from "vitest";
+import { frameWords } from "../i18n/frame-words.ts";
+import { tally } from "./run-tally.ts";
+
+test.for([
+  [["good", "good"], "good", "2 runs, 2 reproduced", "2件の実行、一致2件"],
+  [["good", "unavailable"], "unavailable", "1 reproduced, 1 not run", "一致1件、未実行1件"],
+  [["unavailable"], "unavailable", "0 reproduced, 1 not run", "一致0件、未実行1件"],
+  [["good", "bad"], "bad", "2 runs, 1 reproduced", "2件の実行、一致1件"],
+  [
+    ["good", "fail", "unavailable"],
+    "bad",
+    "3 runs, 1 reproduced, 1 not run",
+    "3件中、一致1件、未実行1件",
+  ],
+] as const)("the verdicts %j are summarized as %s: %s", ([verdicts, ...expected]) => {
+  const counts = tally(verdicts.map((verdict) => ({ verdict })));
+  expect([counts.mark, frameWords.en.tally(counts), frameWords.ja.tally(counts)]).toEqual(expected);
+});
