@@ -1,11 +1,27 @@
 import { spawnSync } from "node:child_process";
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { once } from "node:events";
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from "node:fs";
+import { createServer } from "node:http";
+import type { AddressInfo } from "node:net";
 import os from "node:os";
 import path from "node:path";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test, vi } from "vitest";
 import { auditFurther } from "../audit/audit-further.ts";
-import { auditText, folderPlace } from "../audit/standalone/index.ts";
+import {
+  addressPlace,
+  auditText,
+  folderPlace,
+  type PublishedCopy,
+} from "../audit/standalone/index.ts";
 import { inRoot } from "../project.ts";
 import { publishCopy } from "../publishing/copy.testing.ts";
 import { rowOf } from "../runs/compare.ts";
@@ -98,7 +114,11 @@ async function auditAfter(change: (folder: string) => void, repository = signer.
   const folder = mkdtempSync(path.join(scratch, "copy-"));
   cpSync(site, folder, { recursive: true });
   change(folder);
-  const report = await auditFurther(await folderPlace(folder), {
+  return auditCopy(await folderPlace(folder), repository);
+}
+
+async function auditCopy(copy: PublishedCopy, repository = signer.repository) {
+  const report = await auditFurther(copy, {
     provided: nothingProvided,
     checks: [],
     rerun: false,
@@ -243,6 +263,58 @@ describe("a signed copy", () => {
       `execution.json is not signed: no verified statement of type ${provenanceType} names it.`,
     ]);
   });
+});
+
+describe("a signed copy on a host that limits requests", () => {
+  test("is read at most 8 files at a time", async () => {
+    const folder = mkdtempSync(path.join(scratch, "copy-"));
+    cpSync(site, folder, { recursive: true });
+    const subjects = Array.from({ length: 20 }, () => provenance.subjects).flat();
+    writeBundle(folder, "provenance", await authority.attest({ ...provenance, subjects }, signer));
+    const copy = await folderPlace(folder);
+    let [open, most] = [0, 0];
+    const read = async (name: string) => {
+      open += 1;
+      most = Math.max(most, open);
+      return copy.read(name).finally(() => {
+        open -= 1;
+      });
+    };
+    expect((await auditCopy({ ...copy, read })).report.status).toBe(0);
+    expect(most).toBeLessThanOrEqual(8);
+  });
+
+  test.for([
+    ["artifacts/test/one/out.json", 1],
+    ["attestations/provenance.sigstore.json", 0],
+    ["deploy-manifest.json", 4],
+  ] as const)("is incomplete, not tampered with, if %s gets HTTP 429", async ([name, allowed]) => {
+    let requests = 0;
+    const server = createServer(({ url = "" }, response) => {
+      if (url === `/${name}`) requests += 1;
+      const file = path.join(site, url);
+      if (url === `/${name}` && requests > allowed) response.writeHead(429).end();
+      else if (existsSync(file)) response.end(readFileSync(file));
+      else response.writeHead(404).end();
+    });
+    onTestFinished(() => void server.close());
+    await once(server.listen(0, "127.0.0.1"), "listening");
+    const { port } = server.address() as AddressInfo;
+    const { report } = await auditCopy(addressPlace(`http://127.0.0.1:${port}/`));
+    const sentence = `${name} could not be read: the server returned HTTP 429.`;
+    expect(report.problems).toEqual([{ kind: "could not check", name, sentence }]);
+    expect(report.status).toBe(2);
+  });
+});
+
+test("the command verifies signatures without regular expression modifiers, which Node 22 lacks", () => {
+  const { stdout: known } = spawnSync(process.execPath, ["--v8-options"], { encoding: "utf8" });
+  const flags = known.includes("--js-regexp-modifiers") ? ["--no-js-regexp-modifiers"] : [];
+  const args = [site, "--repository", "Receipts/SITE", "--trusted-root", rootFile, "--json"];
+  const { stdout } = spawnSync(process.execPath, [...flags, inRoot("scripts/audit.ts"), ...args], {
+    encoding: "utf8",
+  });
+  expect(JSON.parse(stdout)).toMatchObject({ status: 0, problems: [] });
 });
 
 test("the command verifies, with a bundle of one's own too, and says what it cannot do", () => {

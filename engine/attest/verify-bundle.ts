@@ -145,10 +145,13 @@ export function identityOf({ repository, workflow, ref }: Signer): string {
  * Returns a pattern for the signer's identity. Like GitHub, it ignores the case of owner and
  * repository.
  */
-function identityPattern(signer: Signer): RegExp {
-  const { repository } = signer;
-  const [before, after] = identityOf(signer).split(repository).map(escaped);
-  return new RegExp(`^${before}(?i:${escaped(repository)})${after}$`);
+function identityPattern({ repository, workflow, ref }: Signer): RegExp {
+  // Node 22 has no `(?i:…)`.
+  const anyCase = escaped(repository).replace(
+    /[a-z]/gi,
+    (letter) => `[${letter.toLowerCase()}${letter.toUpperCase()}]`,
+  );
+  return new RegExp(`^https://github\\.com/${anyCase}${escaped(`/${workflow}@${ref}`)}$`);
 }
 
 /** Returns a certificate extension that holds a short text (DER: tag, length, bytes). */

@@ -17,6 +17,7 @@ import { toolChanges } from "../runs/tools.ts";
 import { problem } from "./published-copy.ts";
 import { rerunPublished } from "./rerun-published.ts";
 import { checkSignatures, type SignatureOptions } from "./signatures.ts";
+import { readOrReport } from "./standalone/copy.ts";
 import {
   type AuditReport,
   audit,
@@ -59,11 +60,10 @@ export async function auditFurther(
 ): Promise<AuditReport> {
   const { digests, rerun } = options;
   const report = await auditSigned(place, digests, options.signatures);
+  if (report.manifest === null) return report;
   const manifest = await readableManifest(place);
-  if (manifest === undefined) return report;
-  if (typeof manifest === "string") {
-    const sentence = `${manifestName} cannot be used: ${manifest}. Further checks and reruns were skipped.`;
-    const problems = [...report.problems, problem("could not check", manifestName, sentence)];
+  if ("kind" in manifest) {
+    const problems = [...report.problems, manifest];
     return { ...report, problems, status: statusOf(problems) };
   }
   const scratch = temporaryDirectory(path.join(os.tmpdir(), "receipts-audit-"));
@@ -103,14 +103,19 @@ async function auditSigned(
   };
 }
 
-/** Returns the manifest of a copy, or why this checkout cannot read it; undefined when there is none. */
-async function readableManifest(place: PublishedCopy): Promise<Manifest | string | undefined> {
-  const bytes = await place.read(manifestName).catch(() => undefined);
-  if (bytes === undefined) return undefined;
+/** Returns the manifest of a copy, or the problem with reading it. */
+async function readableManifest(place: PublishedCopy): Promise<Manifest | Problem> {
+  const problems: Problem[] = [];
+  const bytes = await readOrReport(place, manifestName, { problems });
+  if (bytes === undefined) {
+    return problems[0] ?? problem("missing", manifestName, `${manifestName} is missing.`);
+  }
   try {
     return decodeManifest(new TextDecoder().decode(bytes));
   } catch (error) {
-    return error instanceof Error ? error.message : String(error);
+    const reason = error instanceof Error ? error.message : String(error);
+    const sentence = `${manifestName} cannot be used: ${reason}. Further checks and reruns were skipped.`;
+    return problem("could not check", manifestName, sentence);
   }
 }
 

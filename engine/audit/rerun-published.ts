@@ -93,7 +93,12 @@ async function resultProblems(
   for (const { name, digest, actual } of results) {
     const artifact = artifactName(run, name);
     const published = await readPublished(place, artifact, digest);
-    if (published && actual && isEquivalent(run, Buffer.from(published), actual)) continue;
+    if (published === undefined) {
+      const sentence = `${run.id} was rerun, but ${artifact} cannot be read for comparison.`;
+      problems.push(problem("could not check", artifact, sentence));
+      continue;
+    }
+    if (actual && isEquivalent(run, Buffer.from(published), actual)) continue;
     const sentence = difference(run.id, artifact, { published, actual, digest });
     if (sentence !== undefined) problems.push(problem("other result", artifact, sentence));
   }
@@ -101,7 +106,7 @@ async function resultProblems(
 }
 
 type Compared = {
-  readonly published: Uint8Array | undefined;
+  readonly published: Uint8Array;
   readonly actual: Buffer | undefined;
   readonly digest: { readonly sha256: string } | undefined;
 };
@@ -110,8 +115,6 @@ type Compared = {
 function difference(id: string, artifact: string, compared: Compared): string | undefined {
   const { published, actual, digest } = compared;
   if (actual === undefined) return `${id} did not write ${artifact} when rerun.`;
-  if (published === undefined)
-    return `${id} was rerun, but ${artifact} cannot be read for comparison.`;
   if (actual.equals(published)) return undefined;
   const offset = published.findIndex((byte, at) => byte !== actual[at]);
   const at = offset === -1 ? published.length : offset;

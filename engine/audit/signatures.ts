@@ -8,6 +8,7 @@ import {
   verifyBundle,
 } from "../attest/verify-bundle.ts";
 import { problem } from "./published-copy.ts";
+import { readEach, readOrReport } from "./standalone/copy.ts";
 import { type Problem, type PublishedCopy, type Signature, sha256Of } from "./standalone/index.ts";
 
 /** Where a deploy leaves the bundles of its signatures, one a statement. */
@@ -41,24 +42,27 @@ export async function checkSignatures(
   const own = options.bundles.length > 0;
   const found: Problem[] = [];
   const vouched: Vouched[] = [];
+  let hasUnreadBundle = false;
   for (const name of own ? options.bundles : publishedBundles) {
-    const text = await (own ? readFile(name, "utf8").catch(() => undefined) : textOf(place, name));
-    if (text === undefined) {
-      const sentence = `${name} is missing: the publisher cannot be verified.`;
-      found.push(problem("missing", name, sentence));
+    const text = await readBundle(place, name, own);
+    if (typeof text !== "string") {
+      found.push(text);
+      hasUnreadBundle ||= text.kind === "could not check";
       continue;
     }
     const verified = verifyBundle(text, roots, options.signer);
     if (verified.ok) {
       vouched.push(verified.vouched);
-      const checks = verified.vouched.subjects.map((subject) => wrongSubject(place, name, subject));
-      found.push(...(await Promise.all(checks)).filter((each) => each !== undefined));
+      await readEach(verified.vouched.subjects, async (subject) => {
+        found.push(...(await checkSubject(place, name, subject)));
+      });
     } else {
       const sentence = `${name} is not signed by ${identityOf(options.signer)}: ${verified.reason}.`;
       found.push(problem("wrong signature", name, sentence));
     }
   }
-  if (vouched.length > 0) found.push(...unvouched(vouched));
+  // A bundle that could not be read may sign the files that the others leave out.
+  if (vouched.length > 0 && !hasUnreadBundle) found.push(...unvouched(vouched));
   return { found, signatures: vouched.map(signatureOf) };
 }
 
@@ -77,24 +81,36 @@ async function trustedRoots(file: string | undefined) {
   }
 }
 
-async function textOf(place: PublishedCopy, name: string): Promise<string | undefined> {
-  const bytes = await place.read(name).catch(() => undefined);
-  return bytes === undefined ? undefined : new TextDecoder().decode(bytes);
+/** Returns the text of a bundle, from the user's file or from the copy, or the problem with reading it. */
+async function readBundle(
+  place: PublishedCopy,
+  name: string,
+  isLocal: boolean,
+): Promise<string | Problem> {
+  const problems: Problem[] = [];
+  const bytes = isLocal
+    ? await readFile(name).catch(() => undefined)
+    : await readOrReport(place, name, { problems });
+  if (bytes !== undefined) return new TextDecoder().decode(bytes);
+  const sentence = `${name} is missing: the publisher cannot be verified.`;
+  return problems[0] ?? problem("missing", name, sentence);
 }
 
-async function wrongSubject(
+async function checkSubject(
   place: PublishedCopy,
   bundle: string,
   { name, sha256 }: Subject,
-): Promise<Problem | undefined> {
-  const bytes = await place.read(name).catch(() => undefined);
+): Promise<readonly Problem[]> {
+  const problems: Problem[] = [];
+  const bytes = await readOrReport(place, name, { problems });
+  if (problems.length > 0) return problems;
   if (bytes === undefined) {
-    return problem("missing", name, `${name} is signed in ${bundle}, but it is missing.`);
+    return [problem("missing", name, `${name} is signed in ${bundle}, but it is missing.`)];
   }
   const actual = await sha256Of(bytes);
-  if (actual === sha256) return undefined;
+  if (actual === sha256) return [];
   const sentence = `${name} is not the file that was signed: sha256 expected ${sha256} in ${bundle}; found ${actual}.`;
-  return problem("changed", name, sentence);
+  return [problem("changed", name, sentence)];
 }
 
 function unvouched(vouched: readonly Vouched[]): readonly Problem[] {

@@ -2,7 +2,7 @@ import { sha256Of } from "./bytes.ts";
 import { checkFile, findExtraFiles } from "./check-files.ts";
 import { claimBySums } from "./checksums.ts";
 import { addClaim, type Claims } from "./claims.ts";
-import { type PublishedCopy, readOrReport } from "./copy.ts";
+import { type PublishedCopy, readEach, readOrReport } from "./copy.ts";
 import { claimByCrate, claimByDeploys } from "./deploy-documents.ts";
 import { claimByExecution } from "./execution.ts";
 import { claimByManifest, readRuns, schemaOf } from "./manifest.ts";
@@ -10,8 +10,6 @@ import { executionName, manifestName } from "./names.ts";
 import { gapsOf, inexactGaps, withheldGaps } from "./not-checked.ts";
 import { type AuditReport, addProblem, statusOf, type Trusted } from "./report.ts";
 import type { TrustedDigests } from "./trusted-digests.ts";
-
-const readsAtOnce = 8;
 
 type AuditOptions = TrustedDigests & {
   skip?: (name: string) => boolean;
@@ -55,7 +53,7 @@ export async function audit(copy: PublishedCopy, options: AuditOptions = {}): Pr
   claimByUser(options, claims);
 
   const names = [...claims.keys()].filter((name) => options.skip?.(name) !== true).sort();
-  await inParallel(names, async (name) => {
+  await readEach(names, async (name) => {
     await checkFile(copy, name, claims.get(name) ?? [], report);
     options.onFile?.(name, names.length);
   });
@@ -104,15 +102,4 @@ function claimByUser({ manifest, execution }: TrustedDigests, claims: Claims): v
     addClaim(claims, manifestName, { from, where: from, sha256: manifest });
   if (execution !== undefined)
     addClaim(claims, executionName, { from, where: from, sha256: execution });
-}
-
-async function inParallel(
-  items: readonly string[],
-  work: (item: string) => Promise<void>,
-): Promise<void> {
-  const queue = [...items];
-  const worker = async () => {
-    for (let item = queue.shift(); item !== undefined; item = queue.shift()) await work(item);
-  };
-  await Promise.all(Array.from({ length: readsAtOnce }, worker));
 }

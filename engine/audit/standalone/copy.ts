@@ -1,7 +1,9 @@
 import type { Bytes } from "./bytes.ts";
-import { type AuditReport, addProblem } from "./report.ts";
+import type { AuditReport } from "./report.ts";
 
 const secondsMax = 60;
+/** A host may answer a burst of requests with HTTP 429. */
+const readsAtOnce = 8;
 
 /** Read access to a published copy, in a directory or at a URL. */
 export type PublishedCopy = {
@@ -70,14 +72,27 @@ export async function placeOf(typed: string): Promise<PublishedCopy> {
 export async function readOrReport(
   copy: PublishedCopy,
   name: string,
-  report: AuditReport,
+  { problems }: Pick<AuditReport, "problems">,
 ): Promise<Bytes | undefined> {
   try {
     return await copy.read(name);
   } catch (error) {
     const cause = error instanceof Error ? (error.cause ?? error) : error;
     const why = cause instanceof Error ? cause.message : String(cause);
-    addProblem(report, "could not check", name, `${name} could not be read: ${why}.`);
+    const sentence = `${name} could not be read: ${why}.`;
+    problems.push({ kind: "could not check", name, sentence });
     return undefined;
   }
+}
+
+/** Calls `read` for each item, with few enough calls in progress to stay within a host's rate limit. */
+export async function readEach<Item>(
+  items: readonly Item[],
+  read: (item: Item) => Promise<void>,
+): Promise<void> {
+  const queue = [...items];
+  const worker = async () => {
+    for (let item = queue.shift(); item !== undefined; item = queue.shift()) await read(item);
+  };
+  await Promise.all(Array.from({ length: readsAtOnce }, worker));
 }
