@@ -78,6 +78,8 @@ jobs:
           node-version-file: .node-version
           package-manager-cache: false
       - run: npm ci --cache "$RUNNER_TEMP/npm"
+      # The macOS image has no PostgreSQL. `npm run workflow` must not install one on your machine.
+      - run: if [ "$RUNNER_ENVIRONMENT" = github-hosted ]; then brew install postgresql@18; fi
       - run: npm run rerun -- --builder build/builder.json
       - if: always()
         uses: actions/upload-artifact@bbbca2ddaa5d8feaa63e36b76fdaad77386f024f # v7.0.0
@@ -226,9 +228,14 @@ jobs:
           node-version-file: .node-version
           package-manager-cache: false
       - run: npm ci --cache "$RUNNER_TEMP/npm"
+      # GitHub's own authority signs for private repositories. This lists its roots and Sigstore's.
+      - run: gh attestation trusted-root > "$RUNNER_TEMP/trusted-root.jsonl"
+        env:
+          GH_TOKEN: ${{ github.token }}
       - run: |
           manifest=$(sha256sum deploy-manifest.json | cut -d ' ' -f 1)
-          npm run audit -- "$LIVE" --wait 20 --manifest "$manifest" --repository "$GITHUB_REPOSITORY"
+          npm run audit -- "$LIVE" --wait 20 --manifest "$manifest" --repository "$GITHUB_REPOSITORY" \
+            --trusted-root "$RUNNER_TEMP/trusted-root.jsonl"
         env:
           LIVE: ${{ needs.address.outputs.url }}/
       # Runs the commands from docs/receipts/audit.md, so that they stay correct.

@@ -28,10 +28,16 @@ jobs:
       - run: .github/install-bubblewrap.sh
       - id: pages
         uses: actions/configure-pages@45bfe0192ca1faeb007ade9deae92b16b8254a0d # v6.0.0
+      # GitHub's own authority signs for private repositories. This lists its roots and Sigstore's.
+      - run: if [ -z "$UNSIGNED" ]; then gh attestation trusted-root > "$RUNNER_TEMP/trusted-root.jsonl"; fi
+        env:
+          GH_TOKEN: ${{ github.token }}
       # What stands for the site on a machine of one's own has been signed by nobody.
       - run: |
           options=(--rerun)
-          if [ -z "$UNSIGNED" ]; then options+=(--repository "$GITHUB_REPOSITORY"); fi
+          if [ -z "$UNSIGNED" ]; then
+            options+=(--repository "$GITHUB_REPOSITORY" --trusted-root "$RUNNER_TEMP/trusted-root.jsonl")
+          fi
           npm run audit -- "$LIVE" "${options[@]}"
         env:
           LIVE: ${{ steps.pages.outputs.base_url }}/
@@ -82,6 +88,7 @@ jobs:
     timeout-minutes: 60
     permissions:
       contents: read
+      pages: read
     steps:
       - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
         with:
@@ -95,6 +102,19 @@ jobs:
       - run: npm run build
         env:
           RECEIPTS_DEPLOY: "1"
+      - id: pages
+        uses: actions/configure-pages@45bfe0192ca1faeb007ade9deae92b16b8254a0d # v6.0.0
+      - run: if [ -z "$UNSIGNED" ]; then gh attestation trusted-root > "$RUNNER_TEMP/trusted-root.jsonl"; fi
+        env:
+          GH_TOKEN: ${{ github.token }}
+      - run: |
+          options=()
+          if [ -z "$UNSIGNED" ]; then
+            options+=(--repository "$GITHUB_REPOSITORY" --trusted-root "$RUNNER_TEMP/trusted-root.jsonl")
+          fi
+          npm run audit -- "$LIVE" "${options[@]}"
+        env:
+          LIVE: ${{ steps.pages.outputs.base_url }}/
 
   # Every run and test on the oldest and the newest PostgreSQL. The runner's own is the second version that some
   # tests compare with.

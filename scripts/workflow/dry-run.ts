@@ -32,6 +32,7 @@ const names: Readonly<Record<string, string>> = {
   "github.event_name": "push",
   "github.server_url": "https://github.invalid",
   "github.run_id": "0",
+  "github.token": "",
 };
 
 /**

@@ -1,6 +1,7 @@
 import { spawnSync } from "node:child_process";
 import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import path from "node:path";
+import { pathToFileURL } from "node:url";
 import { inRoot } from "../paths.ts";
 import { type Context, evaluated, interpolated, interpolatedAll, isTrue } from "./expression.ts";
 import { type Action, readAction, type Step } from "./workflow-file.ts";
@@ -120,8 +121,10 @@ type Counterpart = (given: Given, surroundings: Surroundings) => boolean | StepR
 
 const actions: Readonly<Record<string, Counterpart>> = {
   "./": (given, surroundings) => runAction(readAction(surroundings.folder), given, surroundings),
-  "actions/checkout": (_, { folder }) => {
-    const args = ["clone", "--quiet", inRoot(), folder];
+  "actions/checkout": ({ "fetch-depth": depth = "1" }, { folder }) => {
+    // git ignores --depth when it clones from a path.
+    const source = pathToFileURL(inRoot()).href;
+    const args = ["clone", "--quiet", ...(depth === "0" ? [] : ["--depth", depth]), source, folder];
     return spawnSync("git", args, { stdio: "inherit" }).status === 0;
   },
   // The Node that runs this is the project's own already.

@@ -17,7 +17,7 @@ import { afterAll, describe, expect, test } from "vitest";
 import { markOf } from "../../engine/workflow/comment.ts";
 import { actionlintPackage, findActionlint, lintWorkflows } from "../../scripts/actionlint.ts";
 import { dryRun } from "../../scripts/workflow/dry-run.ts";
-import { isWanted, runText } from "../../scripts/workflow/steps.ts";
+import { isWanted, runStep, runText } from "../../scripts/workflow/steps.ts";
 import {
   needsGitHub,
   readWorkflow,
@@ -45,7 +45,7 @@ const permissions: Readonly<Record<string, Readonly<Record<string, string>>>> = 
   "nightly.yml/live": { contents: "read", pages: "read" },
   "nightly.yml/ledger": { contents: "read" },
   "nightly.yml/newest-node": { contents: "read" },
-  "nightly.yml/oldest-node": { contents: "read" },
+  "nightly.yml/oldest-node": { contents: "read", pages: "read" },
   "nightly.yml/postgres": { contents: "read" },
   "nightly.yml/simulation": { contents: "read" },
   "nightly.yml/mutation": { contents: "read" },
@@ -244,7 +244,7 @@ describe("a deploy", () => {
 const recorded = path.join(scratch, "calls.txt");
 const bin = path.join(scratch, "bin");
 mkdirSync(bin);
-for (const program of ["npm", "gh", "curl", "sudo", "bwrap"]) {
+for (const program of ["npm", "gh", "curl", "sudo", "bwrap", "brew"]) {
   const file = path.join(bin, program);
   const answer = 'printf "%s" "$ANSWER"';
   writeFileSync(file, `#!/bin/bash\nprintf '%s\\n' "${program} $*" >> "${recorded}"\n${answer}\n`);
@@ -261,7 +261,7 @@ function callsOf(
   writeFileSync(recorded, "");
   const files = path.join(scratch, "files");
   mkdirSync(files, { recursive: true });
-  const environment = { PATH: `${bin}:${process.env["PATH"]}`, ...env };
+  const environment = { PATH: `${bin}:${process.env["PATH"]}`, RUNNER_TEMP: files, ...env };
   const { ok } = runText(step.run, environment, { folder, scratch: files });
   return { ok, calls: readFileSync(recorded, "utf8").trimEnd().split("\n") };
 }
@@ -273,6 +273,8 @@ function stepWith(file: string, job: string, text: string): Step | undefined {
 
 describe("the texts of the steps, run as they are committed", () => {
   const live = { LIVE: "https://nobody.github.io/receipts/", GITHUB_REPOSITORY: "nobody/receipts" };
+  const trustedRoot = path.join(scratch, "files", "trusted-root.jsonl");
+  const signedBy = `--repository nobody/receipts --trusted-root ${trustedRoot}`;
 
   test("every Ubuntu job that executes all runs installs bubblewrap first", () => {
     const executesAll = /npm (test|run build|run rerun(?!.*--only))|--rerun|^\.\/$/;
@@ -302,6 +304,30 @@ describe("the texts of the steps, run as they are committed", () => {
         expect.stringMatching(/^bwrap .* bwrap .* true$/),
       ],
     });
+  });
+
+  test("the macOS job installs PostgreSQL before its runs, and only on a hosted runner", () => {
+    const { steps } = jobOf("deploy.yml", "second");
+    const step = steps[steps.findIndex(({ run }) => run?.includes("npm run rerun")) - 1];
+    expect(callsOf(step, root, { RUNNER_ENVIRONMENT: "github-hosted" })).toEqual({
+      ok: true,
+      calls: ["brew install postgresql@18"],
+    });
+    expect(callsOf(step, root)).toEqual({ ok: true, calls: [""] });
+  });
+
+  test.for([
+    ["deploy.yml", "verify"],
+    ["nightly.yml", "live"],
+    ["nightly.yml", "oldest-node"],
+  ] as const)("%s: %s verifies signatures with GitHub's trusted roots", ([file, job]) => {
+    const { steps } = jobOf(file, job);
+    const at = steps.findIndex(({ run }) => run?.includes("npm run audit"));
+    expect(steps[at - 1]?.env).toHaveProperty("GH_TOKEN");
+    const { calls } = callsOf(steps[at - 1], root, { ANSWER: job });
+    expect(calls).toEqual(["gh attestation trusted-root"]);
+    expect(readFileSync(trustedRoot, "utf8")).toBe(job);
+    expect(callsOf(steps[at], root, live).calls).toEqual([expect.stringContaining(signedBy)]);
   });
 
   test("build executes all, or joins what shards have left", () => {
@@ -372,7 +398,7 @@ describe("the texts of the steps, run as they are committed", () => {
     const digest = sha256(readFileSync(path.join(root, "deploy-manifest.json")));
     const step = stepWith("deploy.yml", "verify", "npm run audit");
     expect(callsOf(step, root, live).calls).toEqual([
-      `npm run audit -- ${live.LIVE} --wait 20 --manifest ${digest} --repository nobody/receipts`,
+      `npm run audit -- ${live.LIVE} --wait 20 --manifest ${digest} ${signedBy}`,
     ]);
   });
 
@@ -381,7 +407,7 @@ describe("the texts of the steps, run as they are committed", () => {
     expect(readme).toContain("gh attestation verify … --repo OWNER/NAME");
     const named = [...readme.matchAll(/^\| `DIR\/([\w.]+)`/gm)].map(([, name]) => name ?? "");
     expect(named).toEqual(["SHA256SUMS", "execution.json"]);
-    const step = stepWith("deploy.yml", "verify", "gh attestation");
+    const step = stepWith("deploy.yml", "verify", "gh attestation verify");
     const { calls } = callsOf(step, scratch, { ...live, GITHUB_RUN_ID: "7" });
     expect(calls).toEqual(
       named.flatMap((name) => [
@@ -394,7 +420,7 @@ describe("the texts of the steps, run as they are committed", () => {
   test("nightly asks the same address, and opens one issue when something is not good", () => {
     const audit = stepWith("nightly.yml", "live", "npm run audit");
     expect(callsOf(audit, root, live).calls).toEqual([
-      `npm run audit -- ${live.LIVE} --rerun --repository nobody/receipts`,
+      `npm run audit -- ${live.LIVE} --rerun ${signedBy}`,
     ]);
     // A dry run has a folder for the live site, and nobody who has signed it.
     expect(callsOf(audit, root, { LIVE: "dist", UNSIGNED: "1" }).calls).toEqual([
@@ -471,7 +497,7 @@ describe("the texts of the steps, run as they are committed", () => {
       ),
     );
     const commands = new Set(calls.filter((call) => call.startsWith("npm run")));
-    expect(commands.size).toBe(13);
+    expect(commands.size).toBe(14);
     for (const command of commands) {
       const [, name = "", , args = ""] = /^npm run (\S+)( -- (.*))?$/.exec(command) ?? [];
       const [tool, ...script] = String(scripts[name]).split(" ");
@@ -485,6 +511,20 @@ describe("the texts of the steps, run as they are committed", () => {
       expect(status, command).toBe(0);
     }
   });
+});
+
+test("the dry run checks out a single commit, as GitHub's action does", () => {
+  const [checkout] = jobOf("check.yml", "test").steps;
+  if (checkout === undefined) throw new Error("the job has no steps");
+  const folder = path.join(scratch, "checkout");
+  const context = { lookUp: () => "", call: () => false };
+  const places = { folder, scratch, artifacts: scratch, live: scratch };
+  runStep(checkout, { ...places, environment: {}, context, tell: () => undefined });
+  const count = spawnSync("git", ["rev-list", "--count", "HEAD"], {
+    cwd: folder,
+    encoding: "utf8",
+  });
+  expect(count.stdout).toBe("1\n");
 });
 
 test("the dry run leaves out what needs GitHub, and what comes after", () => {
