@@ -6,7 +6,6 @@ import { encodeBuilders } from "@receipts/formats/engine/builders.ts";
 import { encodeDeployDiff } from "@receipts/formats/engine/deploy-diff.ts";
 import { needsPostgres } from "@receipts/formats/site/run-requirements.ts";
 import { mayReuse } from "receipts";
-import { withheldInputs } from "receipts/privacy/withheld-inputs.ts";
 import { inRoot } from "receipts/project.ts";
 import {
   disagreements,
@@ -47,6 +46,7 @@ import { renderSite } from "./pages/render.ts";
 import { overweight, weigh } from "./pages/weights.ts";
 import { provided } from "./programs/provided.ts";
 import { referencePages } from "./reference/reference-pages.ts";
+import { withheldInputsProblem } from "./require-git.ts";
 import { findOrInstallPostgres } from "./servers/install-postgres.ts";
 import { takeHomeDigests, takeHomeFiles } from "./take-home/files.ts";
 
@@ -124,13 +124,9 @@ async function orUnreadable(work: () => Promise<number>): Promise<number> {
   }
 }
 
-/** Refuses withheld inputs: the source pages, the in-page reruns and the take-home archives contain every input. */
-function requirePublicInputs({ after }: Rerun): void {
-  const withheld = [...withheldInputs(after.runs, inRoot()).keys()];
-  if (withheld.length === 0) return;
-  throw new UnusableFile(
-    `${withheld.join(", ")}: withheld, but this site shows every input. Use files that git does not ignore, and check that git is installed.`,
-  );
+function requirePublicInputs(runs: readonly Judged["row"][]): void {
+  const problem = withheldInputsProblem(runs, inRoot());
+  if (problem !== undefined) throw new UnusableFile(problem);
 }
 
 /** Runs, compares, renders, publishes: the whole path. Returns the exit status. */
@@ -143,6 +139,7 @@ async function build(options: Options): Promise<number> {
       ? undefined
       : await readPrevious(options.previous, { tell: (said) => warn("Earlier deploys", said) });
   const { manifest } = await readManifest();
+  requirePublicInputs(manifest.runs);
   if (joined === undefined) await installRequirements(manifest.runs);
   const { started: onStarted, judged: onJudged } = followed(
     manifest.runs.map(({ id }) => id),
@@ -162,7 +159,6 @@ async function build(options: Options): Promise<number> {
     say(`\n${tally(rerun.judged)}: nothing was rendered.`);
     return 1;
   }
-  requirePublicInputs(rerun);
   const since = await sinceDeploy(previous, rerun);
   const builders = await withOthers(thisBuilder(rerun), options.builder);
   for (const sentence of disagreements(builders)) warn("Another builder", sentence);

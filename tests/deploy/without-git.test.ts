@@ -1,0 +1,51 @@
+import { execFileSync } from "node:child_process";
+import { existsSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import os from "node:os";
+import path from "node:path";
+import { readManifest } from "receipts/runs/index.ts";
+import { afterAll, afterEach, expect, test, vi } from "vitest";
+import { cloneProblem, withheldInputsProblem } from "../../scripts/require-git.ts";
+import { copyOfRepository, root } from "../support/copy-of-repository.ts";
+
+// A copy of the repository has no .git, like a ZIP download.
+
+const scratch = mkdtempSync(path.join(os.tmpdir(), "receipts-without-git-"));
+const globalConfig = path.join(scratch, "config");
+writeFileSync(path.join(scratch, "ignore"), "*.sql\n");
+writeFileSync(globalConfig, `[core]\nexcludesFile = ${path.join(scratch, "ignore")}\n`);
+
+/** The variables of the scripts that the copy runs. */
+const environment: Record<string, string> = { GIT_CONFIG_GLOBAL: globalConfig };
+const copy = copyOfRepository("download", environment);
+afterEach(() => {
+  vi.unstubAllEnvs();
+  delete environment["PATH"];
+});
+afterAll(() => {
+  copy.remove();
+  rmSync(scratch, { recursive: true });
+});
+
+function expectRefusal(script: string, message: RegExp): void {
+  expect(copy.run(script)).toEqual({ status: 2, output: expect.stringMatching(message) });
+  expect(existsSync(path.join(copy.folder, "artifacts"))).toBe(false);
+}
+
+test("without git, the build stops before its first run and asks for git", () => {
+  environment["PATH"] = scratch;
+  expectRefusal("build.ts", /^build: git was not found on PATH\..*Install git\.\n$/);
+});
+
+test("outside a clone, npm test stops before the build and asks for a clone", () => {
+  expectRefusal("test.ts", /^test: .*Run the tests in a clone/);
+  expect(cloneProblem(root)).toBeUndefined();
+});
+
+test("if a global rule ignores inputs, the build stops before its first run and prints a fix that works", async () => {
+  const fix = "git init && git config core.excludesFile /dev/null";
+  expectRefusal("build.ts", new RegExp(`^build: .*\\.sql and \\d+ more: withheld.*${fix}\n$`));
+  vi.stubEnv("GIT_CONFIG_GLOBAL", globalConfig);
+  execFileSync("sh", ["-c", fix], { cwd: copy.folder, stdio: "ignore" });
+  const { manifest } = await readManifest();
+  expect(withheldInputsProblem(manifest.runs, copy.folder)).toBeUndefined();
+});
