@@ -1,5 +1,6 @@
 import { spawnSync } from "node:child_process";
 import { existsSync, readFileSync } from "node:fs";
+import { bubblewrapProblem, programNamed } from "receipts/runs/starting/index.ts";
 
 /** The properties of a machine that decide whether a test may be skipped on it. */
 export type Machine = {
@@ -7,6 +8,8 @@ export type Machine = {
   /** Whether the process may create namespaces and mount file systems. Root in a container often may not. */
   readonly hasSysAdmin: boolean;
   readonly hasProgram: (name: string) => boolean;
+  /** `problem` is why bubblewrap cannot start, or cannot start inside itself. */
+  readonly bubblewrap: { readonly isInstalled: boolean; readonly problem: string | undefined };
 };
 
 export type AllowedSkip = {
@@ -18,6 +21,14 @@ export type AllowedSkip = {
   /** Restricts the entry to some machines. */
   readonly when?: (machine: Machine) => boolean;
 };
+
+/** The tests that are skipped where bubblewrap does not work. */
+export const bubblewrapTests: readonly Pick<AllowedSkip, "file" | "title">[] = [
+  { file: "engine/runs/starting/starting.test.ts", title: /^where the system has bubblewrap / },
+  { file: "engine/runs/starting/sandbox.test.ts", title: /^where the system has bubblewrap / },
+  { file: "engine/observing/observed-runs.test.ts", title: /^(?!without a tracer )/ },
+  { file: "solver/race/application/sandbox.test.ts", title: /^in bubblewrap, / },
+];
 
 /** The only tests that may be skipped in CI. */
 export const allowedSkips: readonly AllowedSkip[] = [
@@ -37,24 +48,11 @@ export const allowedSkips: readonly AllowedSkip[] = [
     title: /^PostgreSQL's isolation specs /,
     reason: "They need PostgreSQL's sources (ISOLATION_SPECS), and some specs are not about races.",
   },
-  {
-    file: "engine/runs/starting/starting.test.ts",
-    title: /^where the system has bubblewrap /,
-    reason: "Ubuntu 24.04 and most containers do not let unprivileged processes create a sandbox.",
-    when: ({ hasProgram, hasSysAdmin }) => hasProgram("bwrap") && !hasSysAdmin,
-  },
-  {
-    file: "engine/runs/starting/sandbox.test.ts",
-    title: /^where the system has bubblewrap /,
-    reason: "Ubuntu 24.04 and most containers do not let unprivileged processes create a sandbox.",
-    when: ({ hasProgram, hasSysAdmin }) => hasProgram("bwrap") && !hasSysAdmin,
-  },
-  {
-    file: "solver/race/application/sandbox.test.ts",
-    title: /^in bubblewrap, /,
-    reason: "Ubuntu 24.04 and most containers do not let unprivileged processes create a sandbox.",
-    when: ({ hasProgram, hasSysAdmin }) => hasProgram("bwrap") && !hasSysAdmin,
-  },
+  ...bubblewrapTests.map((tests) => ({
+    ...tests,
+    reason: "Ubuntu and most containers do not let unprivileged processes create a sandbox.",
+    when: ({ bubblewrap }: Machine) => bubblewrap.isInstalled && bubblewrap.problem !== undefined,
+  })),
   {
     file: "ledger/commands/folder-lock.test.ts",
     title: /^two containers on one volume: /,
@@ -80,5 +78,9 @@ export function thisMachine(): Machine {
     isRoot: process.getuid?.() === 0,
     hasSysAdmin: (BigInt(`0x${capabilities}`) & sysAdmin) !== 0n,
     hasProgram: (name) => spawnSync(name, ["--version"]).status === 0,
+    bubblewrap: {
+      isInstalled: programNamed("bwrap") !== undefined,
+      problem: bubblewrapProblem("executable") ?? bubblewrapProblem("child processes"),
+    },
   };
 }

@@ -12,12 +12,22 @@ import path from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { allowedSkips, type Machine, thisMachine } from "./allowed-skips.ts";
 import { inRoot, root } from "./paths.ts";
-import { forbidsSkips, type Report, reportSchema, tally } from "./test-report.ts";
+import { bubblewrapHint, forbidsSkips, type Report, reportSchema, tally } from "./test-report.ts";
 
-const debianRoot: Machine = { isRoot: true, hasSysAdmin: true, hasProgram: () => true };
+const debianRoot: Machine = {
+  isRoot: true,
+  hasSysAdmin: true,
+  hasProgram: () => true,
+  bubblewrap: { isInstalled: true, problem: undefined },
+};
 const githubRunner: Machine = { ...debianRoot, isRoot: false, hasSysAdmin: false };
-const container: Machine = { ...debianRoot, hasSysAdmin: false };
-const withoutPrograms: Machine = { ...githubRunner, hasProgram: () => false };
+const blocked = { isInstalled: true, problem: "bwrap: No permissions" };
+const container: Machine = { ...debianRoot, hasSysAdmin: false, bubblewrap: blocked };
+const withoutPrograms: Machine = {
+  ...githubRunner,
+  hasProgram: () => false,
+  bubblewrap: { isInstalled: false, problem: "bwrap is not installed" },
+};
 
 test("in a real Vitest report, every failure is named and every skip fails in CI only", () => {
   const folder = realpathSync(mkdtempSync(path.join(os.tmpdir(), "receipts-skips-")));
@@ -79,8 +89,15 @@ test.for([
   [
     "engine/runs/starting/starting.test.ts",
     "where the system has bubblewrap x",
-    githubRunner,
+    container,
     withoutPrograms,
+  ],
+  ["engine/observing/observed-runs.test.ts", "output that varies x", container, githubRunner],
+  [
+    "solver/race/application/sandbox.test.ts",
+    "in bubblewrap, x",
+    { ...debianRoot, bubblewrap: blocked },
+    githubRunner,
   ],
 ] as const)(
   "%s may skip %j only on a machine that cannot run it",
@@ -88,6 +105,21 @@ test.for([
     expect([lineFor(file, title, unable), lineFor(file, title, able)]).toEqual([allowed, refused]);
   },
 );
+
+test.for([
+  [container, /^1 skipped test needs bubblewrap \(bwrap: No permissions\).*--privileged.*$/],
+  [withoutPrograms, /^1 skipped test needs bubblewrap .*install bubblewrap.*$/],
+  [debianRoot, /^no hint$/],
+] as const)("one line says how to enable the tests that need bubblewrap: %#", ([machine, hint]) => {
+  const assertionResults = [
+    { fullName: "in bubblewrap, x", status: "skipped" },
+    { fullName: "in bubblewrap, y", status: "passed" },
+    { fullName: "another test", status: "skipped" },
+  ];
+  const name = inRoot("solver/race/application/sandbox.test.ts");
+  const report = { success: true, testResults: [{ name, status: "passed", assertionResults }] };
+  expect(bubblewrapHint([report], root, machine) ?? "no hint").toMatch(hint);
+});
 
 test("an entry does not cover another file, another title or a todo", () => {
   const file = "solver/race/race.test.ts";

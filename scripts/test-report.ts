@@ -1,6 +1,6 @@
 import path from "node:path";
 import { z } from "zod";
-import { allowedSkips, type Machine } from "./allowed-skips.ts";
+import { allowedSkips, bubblewrapTests, type Machine } from "./allowed-skips.ts";
 
 /** The part of Vitest's JSON report that is counted. */
 export const reportSchema = z.object({
@@ -59,6 +59,25 @@ export function tally(reports: readonly Report[], root: string, strictOn?: Machi
     ),
     line: counts.join(", "),
   };
+}
+
+/** Returns one line that says how to enable the tests that were skipped for lack of bubblewrap, if any were. */
+export function bubblewrapHint(
+  reports: readonly Report[],
+  root: string,
+  { bubblewrap: { isInstalled, problem } }: Machine,
+): string | undefined {
+  const { length } = reports
+    .flatMap((report) => testsOf(report, root))
+    .filter(({ status }) => status === "skipped")
+    .filter((test) =>
+      bubblewrapTests.some(({ file, title }) => file === test.file && title.test(test.title)),
+    );
+  if (problem === undefined || length === 0) return undefined;
+  const fix = isInstalled
+    ? "allow nested user namespaces, or start the container with --privileged"
+    : "install bubblewrap";
+  return `${length} skipped ${length === 1 ? "test needs" : "tests need"} bubblewrap (${problem}). To enable them, ${fix}: see docs/install.md#bubblewrap.`;
 }
 
 type Test = {

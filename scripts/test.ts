@@ -9,9 +9,10 @@ import { installActionlint } from "./actionlint.ts";
 import { thisMachine } from "./allowed-skips.ts";
 import { findBrowser, firefox, requireChromium } from "./browser.ts";
 import { inRoot } from "./paths.ts";
+import { cloneProblem } from "./require-git.ts";
 import { findOrInstallPostgres } from "./servers/install-postgres.ts";
 import { installTestPrograms } from "./test-programs.ts";
-import { forbidsSkips, type Report, reportSchema, tally } from "./test-report.ts";
+import { bubblewrapHint, forbidsSkips, type Report, reportSchema, tally } from "./test-report.ts";
 
 // Everything a change must pass: the site is built from scratch under a base path, then the test
 // runner runs every suite, the linters and the browser tests among them. The tests of solver and ledger need no
@@ -47,6 +48,11 @@ process.exitCode = await testEverything(process.argv.slice(2));
 
 async function testEverything(args: readonly string[]): Promise<number> {
   const isWhole = args.length === 0;
+  const gitProblem = isWhole ? cloneProblem(inRoot()) : undefined;
+  if (gitProblem !== undefined) {
+    complain(`test: ${gitProblem}`);
+    return 2;
+  }
   const stop = new AbortController();
   const postgres = await findOrInstallPostgres();
   if (postgres === undefined) {
@@ -106,11 +112,17 @@ function summarise(runners: readonly Tested[], skipsFail: boolean): number {
       complain(`test: a test runner exited with code ${status} and wrote no report.`);
   }
   const reports = runners.flatMap(({ report }) => report ?? []);
-  const machine = skipsFail ? thisMachine() : undefined;
-  const { failures, unlistedSkips, line } = tally(reports, inRoot(), machine);
+  const machine = thisMachine();
+  const { failures, unlistedSkips, line } = tally(
+    reports,
+    inRoot(),
+    skipsFail ? machine : undefined,
+  );
   // One runner's failures are thousands of lines up by now, and log viewers often show only the end.
   for (const message of failures) say(message);
   for (const message of unlistedSkips) complain(message);
+  const hint = bubblewrapHint(reports, inRoot(), machine);
+  if (hint !== undefined) say(hint);
   say(line);
   if (unlistedSkips.length > 0) return 1;
   return runners.every(({ status, report }) => status === 0 && report?.success) ? 0 : 1;
