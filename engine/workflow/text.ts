@@ -67,7 +67,9 @@ export function resultsText(results: Results, { max, lengthOf, more }: Room): st
 
 function ranText({ commit, runs }: Results): readonly string[] {
   const troubled = runs.filter(({ verdict }) => verdict !== "good");
-  const ran = `At ${commit.slice(0, 7)}, ${runs.length - troubled.length} of ${runs.length} runs match their accepted results.`;
+  const notRun = runs.filter(({ verdict }) => verdict === "unavailable").length;
+  const suffix = notRun === 0 ? "" : `; ${notRun} not run`;
+  const ran = `At ${commit.slice(0, 7)}, ${runs.length - troubled.length} of ${runs.length} runs match their accepted results${suffix}.`;
   const lines = troubled.slice(0, namedMax).map(({ id, verdict, findings: [first] }) => {
     const reason =
       first === undefined
