@@ -17,6 +17,11 @@ export type Requirements = {
     run: Pick<Run, "requires">,
     work: (environment: Environment) => Promise<Result>,
   ) => Promise<Result>;
+  /**
+   * Lets a run with `child-processes` execute on a machine where bubblewrap cannot start inside itself. Returns the
+   * variables that the run gets there, or undefined to leave it unavailable. An audit never calls this.
+   */
+  readonly withoutBubblewrap?: (run: Run) => Environment | undefined;
   readonly close: () => void;
 };
 

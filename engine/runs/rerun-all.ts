@@ -32,7 +32,7 @@ import { writeSandboxes } from "./sandbox-report.ts";
 import { longestFirst } from "./selection.ts";
 import type { Surroundings } from "./starting/launch.ts";
 import { type Programs, type Provided, programsOf } from "./starting/provided.ts";
-import { withRequirements } from "./with-requirements.ts";
+import { withOwnRequirements } from "./with-requirements.ts";
 
 export type RerunOptions = {
   readonly provided: Provided;
@@ -273,8 +273,8 @@ export async function rerunOne(
       });
     }
     const executed = (surroundings: Surroundings): Promise<Execution> =>
-      withRequirements(requirements, run, (environment) =>
-        execute(run, program, { ...surroundings, environment }),
+      withOwnRequirements(requirements, run, (provided) =>
+        execute(run, program, { ...surroundings, ...provided }),
       );
     const strange = elsewhere ? await executed(strangeSurroundings) : undefined;
     if (strange !== undefined) {

@@ -4,6 +4,8 @@ import {
 } from "@receipts/formats/engine/child-processes.ts";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import type { Environment, Requirements } from "./requirements.ts";
+import { hasBubblewrap } from "./starting/bubblewrap.ts";
+import type { Surroundings } from "./starting/launch.ts";
 import { checkChildProcesses } from "./starting/launch-with-children.ts";
 
 /** Does some work with all that a run requires. Rejects with `Unavailable` when the machine lacks any of it. */
@@ -14,4 +16,22 @@ export async function withRequirements<Result>(
 ): Promise<Result> {
   if (mayStartProcesses(run)) checkChildProcesses();
   return requirements.provide(projectRequirements(run), work);
+}
+
+/**
+ * Provides the requirements of a run in the project's own manifest, where a run that the project trusts needs no
+ * bubblewrap. Do not use it for a published manifest, which can give any command the ID of a trusted run.
+ */
+export function withOwnRequirements<Result>(
+  requirements: Requirements,
+  run: Run,
+  work: (surroundings: Pick<Surroundings, "environment" | "isTrusted">) => Promise<Result>,
+): Promise<Result> {
+  const fallback = mayStartProcesses(run) ? requirements.withoutBubblewrap?.(run) : undefined;
+  if (fallback === undefined || hasBubblewrap("child processes")) {
+    return withRequirements(requirements, run, (environment) => work({ environment }));
+  }
+  return requirements.provide(projectRequirements(run), (environment) =>
+    work({ environment: { ...environment, ...fallback }, isTrusted: true }),
+  );
 }

@@ -4,6 +4,7 @@ import { installations } from "../servers/postgres.ts";
 import { openRequirements } from "../servers/requirements.ts";
 import { bundles, isProgram, programReads } from "./bundle.ts";
 import { placeBundle } from "./kept-bundles.ts";
+import { withoutBubblewrap } from "./trusted-runs.ts";
 
 /** What this repository gives to its runs: its programs, bundled, PostgreSQL and npm packages. */
 export const provided: Provided = {
@@ -16,7 +17,10 @@ export const provided: Provided = {
     });
     return new Map(await Promise.all(made));
   },
-  requirements: () => openRequirements(installations, { fromKept: true }),
+  requirements: () => ({
+    ...openRequirements(installations, { fromKept: true }),
+    withoutBubblewrap,
+  }),
 };
 
 /** Returns how a bundle of ours is started by the engine. */

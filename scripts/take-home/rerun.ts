@@ -18,6 +18,7 @@ import {
 } from "@receipts/formats/engine/child-processes.ts";
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { type Environment, Unavailable } from "receipts/runs/requirements.ts";
+import { withoutBubblewrap } from "../programs/trusted-runs.ts";
 import { installations } from "../servers/postgres.ts";
 import { openRequirements } from "../servers/requirements.ts";
 import { digestOfFiles, type ProgramBuild } from "./program-build.ts";
@@ -42,8 +43,8 @@ async function rerun(): Promise<number> {
     complain(`${name} is not installed. See README.md in this archive for the install command.`);
     return 2;
   }
-  if (mayStartProcesses(run)) checkBubblewrap();
   say(`${run.id}: ${run.command.join(" ")}`);
+  const sandboxVariables = mayStartProcesses(run) ? chooseSandbox() : {};
   reportOtherBuild(program);
   const scratch = realpathSync(mkdtempSync(path.join(tmpdir(), "rerun-")));
   const directory = path.join(scratch, run.directory);
@@ -59,6 +60,7 @@ async function rerun(): Promise<number> {
           env: {
             ...environment,
             ...system(environment),
+            ...sandboxVariables,
             TZ: "UTC",
             LANG: "C.UTF-8",
             LC_ALL: "C.UTF-8",
@@ -87,14 +89,26 @@ async function rerun(): Promise<number> {
   }
 }
 
-/** Throws `Unavailable` unless the program can start the sandbox for its processes. */
-function checkBubblewrap(): void {
+/**
+ * Prints the sandbox of the program's processes, and returns the variables that select it. Throws `Unavailable` if
+ * the run needs bubblewrap and cannot have it.
+ */
+function chooseSandbox(): Environment {
   const args = ["--dev-bind", "/", "/", "--unshare-net", process.execPath, "--version"];
   const { status, stderr, error } = spawnSync("bwrap", args, { encoding: "utf8" });
-  if (status === 0) return;
-  throw new Unavailable(
-    `This run needs a working bubblewrap (${error?.message ?? stderr.trim()}). On Linux, install it and allow unprivileged user namespaces.`,
-  );
+  if (status === 0) {
+    say("Sandbox: bubblewrap.");
+    return {};
+  }
+  const problem = error === undefined ? stderr.trim().split("\n")[0] : "bwrap is not installed";
+  const fallback = withoutBubblewrap(run);
+  if (fallback === undefined) {
+    throw new Unavailable(
+      `This run needs a working bubblewrap (${problem}). On Linux, install it and allow unprivileged user namespaces.`,
+    );
+  }
+  say(`Sandbox: none (${problem}). This sample application uses only its temporary database.`);
+  return fallback;
 }
 
 /** Prints a notice if the installed program is not the build that produced the published outputs. */

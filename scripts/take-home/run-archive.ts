@@ -75,7 +75,9 @@ function readme(run: Run, version: string): string {
   );
   const needs = [
     ...(needsPostgres(run) ? ["It also needs PostgreSQL 15 or newer.\n"] : []),
-    ...(mayStartProcesses(run) ? ["It starts processes, and needs Linux with bubblewrap.\n"] : []),
+    ...(mayStartProcesses(run)
+      ? ["It starts processes, inside bubblewrap where that works.\n"]
+      : []),
     ...npmRequirements(run).map(
       (each) =>
         `\`packages/\` has ${each.name} ${each.version} and its dependencies, under their own licenses.\n`,

@@ -60,7 +60,7 @@ const en = {
   rerunAnywhere:
     "This command repeats the run and compares its output with the published result. It needs Node and npm.",
   rerunNeedsServer: "This run also needs PostgreSQL 15 or newer.",
-  rerunNeedsBubblewrap: "It starts processes, and needs Linux with bubblewrap.",
+  rerunNeedsBubblewrap: "It starts processes, inside bubblewrap where that works.",
   installPackages:
     "The inputs use npm packages, which the rerun includes. To install them beside your own copy of the inputs:",
   installProgram: (program: string) => `To install ${program}:`,
@@ -154,7 +154,7 @@ const ja: typeof en = {
   rerunAnywhere:
     "Nodeとnpmがあれば、次の1行で再実行し、結果がバイト単位で一致するかどうかを確かめられます。",
   rerunNeedsServer: "PostgreSQL 15以降も必要です。",
-  rerunNeedsBubblewrap: "プロセスを起動するため、Linuxとbubblewrapも必要です。",
+  rerunNeedsBubblewrap: "プロセスを起動します。bubblewrapが使える環境では、その中で実行します。",
   installPackages:
     "入力が使うnpmパッケージは、再実行用のアーカイブに含まれています。ダウンロードした入力を使う場合は、同じディレクトリにインストールしてください。",
   installProgram: (program) => `次の1行で${program}をインストールします。`,

@@ -1,6 +1,11 @@
 import { encodeRace, type Race, type RaceLevel } from "@receipts/formats/solver/race.ts";
 import { raceApplication } from "./application/race-application.ts";
-import { isSandboxed, rerunInSandbox, sandboxTemporary } from "./application/sandbox.ts";
+import {
+  isSandboxed,
+  noSandboxVariable,
+  rerunInSandbox,
+  sandboxTemporary,
+} from "./application/sandbox.ts";
 import { RaceProblem } from "./problem.ts";
 import {
   type InputFlags,
@@ -59,8 +64,7 @@ export async function raceTask(
     if ("settings" in input && !isSandboxed()) {
       if (!mayStart())
         throw new RaceProblem("This process is not allowed to start an application.");
-      if (!options.noSandbox) return await rerunInSandbox(input.directory);
-      world.error(unsandboxed);
+      if (!skipsSandbox(options, world)) return await rerunInSandbox(input.directory);
     }
     return await conclude(await race(input, options, world), earlier, options, world);
   } catch (error) {
@@ -71,6 +75,12 @@ export async function raceTask(
     world.error(`${place}${message.includes("\n") ? message : `${message.replace(/\.$/, "")}.`}\n`);
     return 2;
   }
+}
+
+/** Returns whether the caller has turned the sandbox off, and warns if the flag did. */
+function skipsSandbox({ noSandbox }: RaceOptions, world: RaceWorld): boolean {
+  if (noSandbox) world.error(unsandboxed);
+  return noSandbox || process.env[noSandboxVariable] === "1";
 }
 
 function race(

@@ -16,7 +16,7 @@ import { archiveFile } from "@receipts/formats/site/take-home.ts";
 import { unpackTar } from "modern-tar";
 import { parse, walkSync } from "ultrahtml";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { hasBubblewrap } from "../../engine/runs/starting/bubblewrap.ts";
+import { namespaceError, pathWithBlockedBubblewrap } from "../support/blocked-bubblewrap.ts";
 import { base, builtBytes, dist } from "../support/built-site.ts";
 import { type SiteServer, serveSite } from "./support/static-server.ts";
 
@@ -44,15 +44,19 @@ function lineOf(id: string): string {
 /** Pastes a line into a shell that knows nothing of this repository, on a machine without a registry. */
 async function paste(
   line: string,
+  searchPath = process.env["PATH"] ?? "",
 ): Promise<{ readonly status: number | null; readonly said: string }> {
   const home = path.join(scratch, "home");
   mkdirSync(home, { recursive: true });
-  const folders = (process.env["PATH"] ?? "").split(path.delimiter);
+  // `npm test` may have installed PostgreSQL below node_modules.
+  const folders = searchPath
+    .split(path.delimiter)
+    .filter((each) => !each.includes("node_modules") || existsSync(path.join(each, "initdb")));
   const child = spawn("sh", ["-c", line.replaceAll(/https:\/\/[^/]+/g, server.origin)], {
     cwd: home,
     env: {
       HOME: home,
-      PATH: folders.filter((each) => !each.includes("node_modules")).join(path.delimiter),
+      PATH: folders.join(path.delimiter),
       npm_config_registry: `${server.origin}/no-registry/`,
       // The default since npm 12.
       npm_config_allow_remote: "none",
@@ -64,17 +68,21 @@ async function paste(
   return { said: await text(child.stdout), status: await ended };
 }
 
-const hasServer = existsSync("/usr/lib/postgresql");
+test.for(["admission/escrow", "ledger/verify-clean", "race/last-ticket", "race/shop/last-ticket"])(
+  "the line on the page of %s says: same bytes",
+  async (id) => {
+    const { said, status } = await paste(lineOf(id));
+    expect([said.trimEnd().split("\n").at(-1), status]).toEqual(["same bytes", 0]);
+  },
+);
 
-test.for([
-  ["admission/escrow", true],
-  ["ledger/verify-clean", true],
-  ["race/last-ticket", hasServer],
-  ["race/shop/last-ticket", hasServer && hasBubblewrap()],
-] as const)("the line on the page of %s says: same bytes", async ([id, isPossible]) => {
-  const { said, status } = await paste(lineOf(id));
-  if (isPossible) expect(said.trimEnd().split("\n").at(-1)).toBe("same bytes");
-  expect(status).toBe(isPossible ? 0 : 2);
+test("without a working bubblewrap, the sample application's archive names its sandbox and gives the same bytes", async () => {
+  const { said, status } = await paste(
+    lineOf("race/shop/last-ticket"),
+    pathWithBlockedBubblewrap(),
+  );
+  expect(said).toContain(`Sandbox: none (${namespaceError})`);
+  expect([said.trimEnd().split("\n").at(-1), status]).toEqual(["same bytes", 0]);
 });
 
 test("what is not the same is told at its line", async () => {

@@ -8,7 +8,12 @@ import { mountArguments, realPath } from "./mounts.ts";
 import { programNamed } from "./program.ts";
 
 /** The kinds of run that need different arguments. */
-type Profile = "executable" | "node" | "node with a server" | "child processes";
+type Profile =
+  | "executable"
+  | "node"
+  | "node with a server"
+  | "child processes"
+  | "child processes, no nested sandbox";
 
 /** The parts of the machine that one command gets, apart from its own installation and the system. */
 type Access = {
@@ -31,6 +36,12 @@ const namespaces: Readonly<Record<Profile, readonly string[]>> = {
   node: ["--unshare-all"],
   "node with a server": ["--unshare-ipc", "--unshare-uts"],
   "child processes": ["--unshare-ipc", "--unshare-uts", "--unshare-net", "--unshare-pid"],
+  "child processes, no nested sandbox": [
+    "--unshare-ipc",
+    "--unshare-uts",
+    "--unshare-net",
+    "--unshare-pid",
+  ],
 };
 
 const probeSecondsMax = 20;

@@ -19,6 +19,8 @@ export type Surroundings = {
   readonly isStrange: boolean;
   /** How to reach what the run requires, such as a server; nothing when left out. */
   readonly environment?: Environment;
+  /** Whether a run with `child-processes` may execute without bubblewrap. */
+  readonly isTrusted?: boolean;
   /** The folder that the materials' names are relative to; the project when left out. */
   readonly materialsFolder?: string;
   /** Provides the inputs that other runs write; they are in `materialsFolder` when it is left out. */
@@ -49,9 +51,7 @@ export function launchOf(
   program: Program,
   place: RunDirectories,
 ): Command & { readonly sandbox: Sandbox } {
-  if (mayStartProcesses(run)) {
-    return { ...launchWithChildren(run, program, place), sandbox: "bubblewrap" };
-  }
+  if (mayStartProcesses(run)) return launchWithChildren(run, program, place);
   const { scratch, directory, surroundings } = place;
   const isNode = program.kind === "node";
   const command = isNode ? underPermissions(run, program, place) : underSystem(run, program, place);

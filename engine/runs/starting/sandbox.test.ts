@@ -9,8 +9,8 @@ import { judge } from "../compare.ts";
 import { execute, plainSurroundings, strangeSurroundings } from "../execute.ts";
 import { noRequirements, Unavailable } from "../requirements.ts";
 import { sandboxLines } from "../sandbox-report.ts";
-import { withRequirements } from "../with-requirements.ts";
-import { hasBubblewrap } from "./bubblewrap.ts";
+import { withOwnRequirements, withRequirements } from "../with-requirements.ts";
+import { bubblewrapFile, hasBubblewrap } from "./bubblewrap.ts";
 import { installationsOf } from "./installations.ts";
 import { underPermissions } from "./node.ts";
 import { type Program, programNamed } from "./program.ts";
@@ -221,6 +221,20 @@ test.for([
     await expect(result).rejects.toThrow(why);
   },
 );
+
+describe.skipIf(!hasBubblewrap())("where the system has bubblewrap", () => {
+  test("a trusted run keeps the outer sandbox if bubblewrap cannot start inside itself", async () => {
+    const bwrap = `${cannotNest}\nexec ${bubblewrapFile()} "$@"`;
+    vi.stubEnv("PATH", tree({ bwrap }));
+    const script = `[process.env.NESTED, fs.existsSync(${JSON.stringify(import.meta.filename)})].join()`;
+    const run = runOf(["node", "-p", script], ["child-processes"]);
+    const requirements = { ...noRequirements(), withoutBubblewrap: () => ({ NESTED: "no" }) };
+    const { stdout, sandbox } = await withOwnRequirements(requirements, run, (provided) =>
+      execute(run, node, { ...plainSurroundings, ...provided }),
+    );
+    expect([`${stdout}`, sandbox]).toEqual(["no,false\n", "bubblewrap"]);
+  });
+});
 
 test.for([
   ["started a child process", 'require("node:child_process").execSync("true")'],

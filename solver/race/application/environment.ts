@@ -1,5 +1,5 @@
 import { type Port, urlOf } from "../proxy/listen.ts";
-import { sandboxVariable } from "./sandbox.ts";
+import { noSandboxVariable, sandboxVariable } from "./sandbox.ts";
 
 /**
  * Returns this process's environment with a port of the proxy as the database. It drops the other variables of
@@ -7,7 +7,7 @@ import { sandboxVariable } from "./sandbox.ts";
  */
 export function environmentOf(port: Port, database: string): NodeJS.ProcessEnv {
   const kept = Object.entries(process.env).filter(
-    ([name]) => !/^PG[A-Z]/.test(name) && name !== sandboxVariable,
+    ([name]) => !/^PG[A-Z]/.test(name) && name !== sandboxVariable && name !== noSandboxVariable,
   );
   return {
     ...Object.fromEntries(kept),

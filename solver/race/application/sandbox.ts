@@ -7,6 +7,9 @@ import { hostSockets, sqliteFiles } from "./real-data.ts";
 /** Set for the copy of this program that runs inside the sandbox. */
 export const sandboxVariable = "YICHUS_RACE_SANDBOX";
 
+/** Set to 1, it acts as `--no-sandbox` without the warning, for callers that compare standard error. */
+export const noSandboxVariable = "YICHUS_RACE_NO_SANDBOX";
+
 /** A private file system in the sandbox, which vanishes with it. */
 export const sandboxTemporary = "/dev/shm";
 
