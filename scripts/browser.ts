@@ -1,7 +1,8 @@
+import { spawnSync } from "node:child_process";
 import { accessSync, constants } from "node:fs";
 import path from "node:path";
 import { say } from "@receipts/command-line/terminal.ts";
-import { installPackages } from "./debian-packages.ts";
+import { canInstallPackages, installPackages } from "./debian-packages.ts";
 
 /** A browser that the tests drive: what its program may be called, and how to have one. */
 type Kind = {
@@ -24,7 +25,7 @@ export const chromium: Kind = {
     "google-chrome",
     "google-chrome-stable",
   ],
-  packages: ["chromium-headless-shell", "fonts-noto-cjk"],
+  packages: ["chromium-headless-shell"],
 };
 
 export const firefox: Kind = {
@@ -34,14 +35,25 @@ export const firefox: Kind = {
   packages: ["firefox-esr"],
 };
 
+/** A machine can have a browser and no Japanese font, as GitHub's runners do. */
+export const japaneseFont = {
+  name: "A Japanese font",
+  packages: ["fontconfig", "fonts-noto-cjk"],
+  here: () => Boolean(spawnSync("fc-list", [":lang=ja", "family"], { encoding: "utf8" }).stdout),
+} as const;
+
 /**
- * Returns the path of Chromium, from `CHROME_PATH` or the search path. Installs it on Debian and Ubuntu where
- * it is missing, and says so. Throws when there is none.
+ * Returns the path of Chromium, from `CHROME_PATH` or the search path. On Debian and Ubuntu, installs the browser
+ * and a Japanese font where they are missing, and says so. Throws when there is no browser.
  */
 export async function findOrInstallBrowser(): Promise<string> {
   if (findBrowser(chromium) === undefined) {
     say(`No Chromium found: installing Debian's \`${chromium.packages[0]}\`.`);
     await installPackages([chromium.packages]);
+  }
+  if (!japaneseFont.here() && canInstallPackages()) {
+    say(`No Japanese font found: installing ${japaneseFont.packages.join(", ")}.`);
+    await installPackages([japaneseFont.packages]);
   }
   return requireChromium();
 }

@@ -1,7 +1,7 @@
 import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { say } from "@receipts/command-line/terminal.ts";
-import { chromium, findBrowser, firefox } from "./browser.ts";
+import { chromium, findBrowser, firefox, japaneseFont } from "./browser.ts";
 import { endService, installPackages, unpackPackages } from "./debian-packages.ts";
 import { findNginx, unpackedNginx } from "./servers/nginx.ts";
 import { findPgbouncer } from "./servers/pgbouncer.ts";
@@ -70,6 +70,7 @@ const programs: readonly TestProgram[] = [
     here: () => findBrowser(browser) !== undefined,
     tests: "the site in that browser",
   })),
+  { ...japaneseFont, tests: "the layout of Japanese text" },
   {
     name: "hledger",
     packages: ["hledger"],

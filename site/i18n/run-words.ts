@@ -132,7 +132,7 @@ const ja: typeof en = {
   raw: "生データ",
   rawOf: (name) => `${name} の生データ`,
   ownPage: "ページ",
-  pageOf: (name) => `ページ：${name}`,
+  pageOf: (name) => `${name} のページ`,
   inputs: "入力",
   inputsHelp: "プログラムは、次のファイルだけを置いたフォルダーで実行しました。",
   inputsHelpNotRun: "承認済みの結果は、次のファイルから計算したものです。",

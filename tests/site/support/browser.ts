@@ -1,14 +1,7 @@
-import { existsSync } from "node:fs";
+import { lstatSync } from "node:fs";
 import { type Browser, chromium } from "playwright-core";
+import { requireChromium } from "../../../scripts/browser.ts";
 import { forShortTests } from "../../support/v8-flags.ts";
-
-const places = [
-  process.env["CHROME_PATH"],
-  "/usr/bin/chromium-headless-shell",
-  "/usr/bin/chromium",
-  "/usr/bin/chromium-browser",
-  "/usr/bin/google-chrome",
-];
 
 /** How long a test waits for what a page should show: a busy machine may need it all. */
 const milliseconds = 120_000;
@@ -36,10 +29,18 @@ export function forShortVisits({ draws = true }: Visits = {}): readonly string[]
     // With commas: after a flag that it does not know, V8 drops all that only a space sets apart.
     `--js-flags=${[...forShortTests, ...roomyHeap].join(",")}`,
     // Drawing and loading need no processes of their own, and a tab keeps its frame from page to page.
-    "--in-process-gpu",
+    ...(canDrawInProcess(requireChromium()) ? ["--in-process-gpu"] : []),
     "--enable-features=NetworkServiceInProcess2,RenderDocument:level/crashed-frame",
     ...(draws ? [] : ["--enable-begin-frame-control"]),
   ];
+}
+
+/**
+ * With `--in-process-gpu`, a Chromium that is started through a symbolic link does not find its software renderer
+ * and draws nothing. Resolving the link would break a snap, whose launcher depends on the link's name.
+ */
+function canDrawInProcess(executable: string): boolean {
+  return executable.endsWith("headless-shell") && !lstatSync(executable).isSymbolicLink();
 }
 
 /**
@@ -47,12 +48,8 @@ export function forShortVisits({ draws = true }: Visits = {}): readonly string[]
  * options of its command line.
  */
 export async function openBrowser(more: readonly string[] = []): Promise<Browser> {
-  const executablePath = places.find((path) => path !== undefined && existsSync(path));
-  if (executablePath === undefined) {
-    throw new Error(`no Chromium at ${places.filter((it) => it !== undefined).join(", ")}`);
-  }
   const browser = await chromium.launch({
-    executablePath,
+    executablePath: requireChromium(),
     args: [
       "--headless",
       "--no-sandbox",

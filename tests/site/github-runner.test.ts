@@ -1,0 +1,57 @@
+import { existsSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import os from "node:os";
+import path from "node:path";
+import { afterAll, afterEach, expect, onTestFinished, test, vi } from "vitest";
+import { japaneseFont, requireChromium } from "../../scripts/browser.ts";
+import { objections, readWithAxe } from "../../scripts/pages/axe.ts";
+import { pageKinds } from "../../scripts/pages/page-kinds.ts";
+import { base, dist } from "../support/built-site.ts";
+import { forShortVisits, openBrowser } from "./support/browser.ts";
+import { serveSite } from "./support/static-server.ts";
+
+// GitHub's Ubuntu runners have no Japanese font, and their `chromium` is a symbolic link.
+
+const scratch = mkdtempSync(path.join(os.tmpdir(), "receipts-runner-"));
+afterAll(() => rmSync(scratch, { recursive: true, force: true }));
+afterEach(() => void vi.unstubAllEnvs());
+
+test("a Chromium that is started through a symbolic link receives clicks", async () => {
+  // Debian's commands are scripts around these executables.
+  const executables = ["chromium", "chromium-headless-shell"].map(
+    (name) => `/usr/lib/chromium/${name}`,
+  );
+  const target = executables.find(existsSync) ?? requireChromium();
+  const link = path.join(scratch, path.basename(target));
+  symlinkSync(target, link);
+  vi.stubEnv("CHROME_PATH", link);
+  const browser = await openBrowser(forShortVisits());
+  onTestFinished(() => browser.close());
+  const page = await browser.newPage();
+  await page.setContent('<input type="checkbox">');
+  await page.click("input");
+  expect(await page.isChecked("input")).toBe(true);
+});
+
+// Of axe's rules, this one depends on the fonts: it draws a label to find out whether it is an icon.
+test("without a Japanese font, each accessible name on a Japanese page contains its label", async () => {
+  const config = path.join(scratch, "fonts.conf");
+  const japanese = '<pattern><patelt name="lang"><string>ja</string></patelt></pattern>';
+  writeFileSync(
+    config,
+    `<fontconfig><include>/etc/fonts/fonts.conf</include><selectfont><rejectfont>${japanese}</rejectfont></selectfont></fontconfig>`,
+  );
+  vi.stubEnv("FONTCONFIG_FILE", config);
+  expect(japaneseFont.here()).toBe(false);
+  const server = await serveSite(dist, base);
+  onTestFinished(() => server.close());
+  const browser = await openBrowser(forShortVisits({ draws: false }));
+  onTestFinished(() => browser.close());
+  const page = await browser.newPage();
+  const paths = new Set(pageKinds.map((kind) => kind.replace(/^\w+\//, "ja/")));
+  expect(paths.size).toBeGreaterThan(0);
+  for (const each of paths) {
+    await page.goto(`${server.origin}${base}${each}`);
+    const report = await readWithAxe(page, { rules: ["label-content-name-mismatch"] });
+    expect(objections(report), each).toEqual([]);
+  }
+});
