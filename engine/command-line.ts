@@ -207,11 +207,15 @@ export const auditEntry = {
   about: "check every file of a published copy against its digest",
   notes: `
 Exit codes: 0 clean; 1 problems were found; 2 the audit could not run or is
-incomplete.`,
+incomplete. A rerun is incomplete if nothing was rerun, an input is withheld, or
+this machine lacks a program.`,
   operands: { place: { takes: "location", about: "the directory or URL of the copy" } },
   flags: {
     rerun: {
       about: "also rerun every command on the published inputs, with this machine's programs",
+    },
+    "allow-partial": {
+      about: "with --rerun, only list the runs that cannot be repeated, instead of exiting with 2",
     },
     manifest: {
       takes: "sha256",

@@ -1,11 +1,10 @@
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { jsonDifferences } from "@receipts/formats/json/json-difference.ts";
-import { isWithheld } from "../privacy/withheld-inputs.ts";
 import { parsedJson, sha256 } from "../runs/differences.ts";
 import { type Execution, execute, plainSurroundings } from "../runs/execute.ts";
 import { homeLibraries } from "../runs/inputs/dependencies.ts";
 import { isSecret } from "../runs/inputs/variables.ts";
-import { type Requirements, Unavailable } from "../runs/requirements.ts";
+import type { Requirements } from "../runs/requirements.ts";
 import type { Program } from "../runs/starting/program.ts";
 import { isEquivalent } from "../runs/variation.ts";
 import { withRequirements } from "../runs/with-requirements.ts";
@@ -20,28 +19,28 @@ type Means = {
   readonly requirements: Requirements;
 };
 
+/** The result of rerunning one run. `isExecuted` is false if its inputs could not be read. */
+type PublishedRerun = { readonly isExecuted: boolean; readonly problems: readonly Problem[] };
+
+/** Returns the reason why no reader can repeat a run whose inputs are published, if there is one. */
+export function findUnpublishedRequirement(run: Run): string | undefined {
+  const unpublished = (run.dependencies ?? []).filter((name) => !homeLibraries.includes(name));
+  if (unpublished.length > 0) {
+    return `it needs the libraries in ${unpublished.join(", ")}, which are not published`;
+  }
+  const secret = run.environment?.find(isSecret);
+  return secret === undefined ? undefined : `the value of ${secret.name} is withheld`;
+}
+
 /**
- * Reruns a row in `folder` over a copy's published sources, and returns the differences from its
- * published results. Throws `Unavailable` when the machine lacks what the row requires.
+ * Reruns a run in `folder` over a copy's published sources, and returns the differences from its
+ * published results. Throws `Unavailable` when the machine lacks what the run requires.
  */
 export async function rerunPublished(
   place: PublishedCopy,
   run: Run,
   { program, folder, requirements }: Means,
-): Promise<readonly Problem[]> {
-  const withheld = run.materials.filter(isWithheld).map(({ name }) => name);
-  if (withheld.length > 0) {
-    const sentence = `${run.id} was not rerun: the publisher withheld ${withheld.join(", ")}.`;
-    return [problem("could not check", run.id, sentence)];
-  }
-  const unpublished = (run.dependencies ?? []).filter((name) => !homeLibraries.includes(name));
-  if (unpublished.length > 0) {
-    throw new Unavailable(
-      `it needs the libraries in ${unpublished.join(", ")}, which are not published`,
-    );
-  }
-  const secret = run.environment?.find(isSecret);
-  if (secret !== undefined) throw new Unavailable(`the value of ${secret.name} is withheld`);
+): Promise<PublishedRerun> {
   const missing: string[] = [];
   for (const { name, digest } of run.materials) {
     const bytes = await readPublished(place, `sources/${name}`, digest);
@@ -50,13 +49,17 @@ export async function rerunPublished(
   }
   if (missing.length > 0) {
     const sentence = `${run.id} was not rerun: sources/${missing.join(", sources/")} cannot be read.`;
-    return [problem("could not check", run.id, sentence)];
+    return { isExecuted: false, problems: [problem("could not check", run.id, sentence)] };
   }
   const surroundings = { ...plainSurroundings, materialsFolder: folder };
   const execution = await withRequirements(requirements, run, (environment) =>
     execute(run, program, { ...surroundings, environment }),
   );
-  return [...endProblems(run, execution), ...(await resultProblems(place, run, execution))];
+  const problems = [
+    ...endProblems(run, execution),
+    ...(await resultProblems(place, run, execution)),
+  ];
+  return { isExecuted: true, problems };
 }
 
 function endProblems(run: Run, { exitCode, undeclared }: Execution): readonly Problem[] {

@@ -5,12 +5,16 @@ import { reportAudit, uncachedPlace, waitForClean } from "../audit/live.ts";
 import type { SignatureOptions } from "../audit/signatures.ts";
 import { auditText, placeOf, trustedDigests } from "../audit/standalone/index.ts";
 import { providedByProject } from "../runs/provided-by-project.ts";
+import type { Provided } from "../runs/starting/provided.ts";
 
 export type AuditOptions = {
   readonly rerun: boolean;
+  readonly "allow-partial": boolean;
   readonly manifest: string | undefined;
   readonly execution: string | undefined;
   readonly json: boolean;
+  /** The programs and requirements of the runs. The default is those of the current project. */
+  readonly provided?: Provided;
   readonly checks?: readonly ResultCheck[];
   readonly signatures?: SignatureOptions | undefined;
   /** For a URL: the minutes for which to repeat the audit, bypassing caches, until it is clean. */
@@ -22,17 +26,29 @@ export type AuditOptions = {
 /** Audits a published directory or URL, prints the report, and returns the exit code. */
 export async function audit(location: string, options: AuditOptions): Promise<number> {
   const { rerun, json, checks = [], signatures, wait, annotate = false } = options;
+  const allowPartial = options["allow-partial"];
+  if (allowPartial && !rerun) {
+    throw new CannotRun("--allow-partial needs --rerun. To check only the files, leave it out.");
+  }
   const digests = trustedDigests(options);
   if (typeof digests === "string") throw new CannotRun(digests);
   if (wait !== undefined && !/^https?:/.test(location)) {
     throw new CannotRun("--wait needs a URL. To audit a directory, leave it out.");
   }
-  const provided = await providedByProject();
+  const provided = options.provided ?? (await providedByProject());
   const started = Date.now();
   const once = async (attempt: number) => {
     const stamp = `${started}-${attempt}`;
     const copy = wait === undefined ? await placeOf(location) : uncachedPlace(location, stamp);
-    return auditFurther(copy, { provided, checks, rerun, digests, signatures, tell: complain });
+    return auditFurther(copy, {
+      provided,
+      checks,
+      rerun,
+      allowPartial,
+      digests,
+      signatures,
+      tell: complain,
+    });
   };
   const report = await waitForClean(once, { minutes: wait ?? 0, tell: complain });
   process.stdout.write(json ? `${JSON.stringify(report, null, 2)}\n` : auditText(report));

@@ -169,6 +169,10 @@ test("an ignored input of a version 1 manifest reaches neither the published cop
     status: 2,
     output: expect.stringContaining("demo/a was not rerun: the publisher withheld .env."),
   });
+  expect(receipts(root, ["audit", out, "--rerun", "--allow-partial"])).toEqual({
+    status: 0,
+    output: expect.stringContaining("\nreran 0 of 1\n"),
+  });
 
   git(root, "add", ".");
   git(root, "commit", "--message", "Add a run");

@@ -63,7 +63,7 @@ function altered(execution: Execution, part: "products" | "materials", from: Reg
 
 test("an honest copy is clean, and rerun and certificates are no longer among the unchecked", async () => {
   const { folder, status, text, told } = await auditOf(honest);
-  expect(text).toMatch(/\nclean: .*\n$/);
+  expect(text).toMatch(/\nclean: .*\nreran 1 of 1\n$/);
   expect(text).not.toMatch(/certificates|--rerun/);
   expect(told).toEqual(["same     admission/escrow"]);
   expect(status).toBe(0);

@@ -22,7 +22,7 @@ export function gapsOf(
     {
       gap: "rerun",
       sentence:
-        "Whether the commands reproduce these results. Run receipts audit DIRECTORY|URL --rerun, or in a checkout npm run audit -- DIRECTORY|URL --rerun.",
+        "Whether the commands reproduce these results. Run receipts audit DIRECTORY|URL --rerun. If the site has programs of its own, use the command on its audit page.",
     },
     {
       gap: "certificates",

@@ -31,7 +31,8 @@ export function auditText(report: AuditReport): string {
   if (notChecked.length > 0) lines.push("", "Not checked:");
   for (const { sentence } of notChecked) lines.push(`- ${sentence}`);
   const verdicts = [cleanLines[report.trusted], `${wrong.length} found`, "audit incomplete"];
-  return `${lines.join("\n")}\n\n${verdicts[status]}\n`;
+  const reran = report.reran === undefined ? "" : `reran ${report.reran} of ${runs}\n`;
+  return `${lines.join("\n")}\n\n${verdicts[status]}\n${reran}`;
 }
 
 /** Returns the lines that say which document covers which files. */

@@ -60,6 +60,8 @@ export type AuditReport = {
   problems: Problem[];
   notChecked: NotChecked[];
   signatures: Signature[];
+  /** The number of runs that were executed again. Present only if a rerun was requested. */
+  reran?: number;
 };
 
 /** Records a problem with the file called `name`. */

@@ -1,0 +1,90 @@
+import { spawnSync } from "node:child_process";
+import { mkdtempSync, rmSync } from "node:fs";
+import os from "node:os";
+import path from "node:path";
+import type { Run } from "@receipts/formats/engine/manifest.ts";
+import { afterAll, expect, test } from "vitest";
+import { publishCopy } from "../publishing/copy.testing.ts";
+import { rowOf } from "../runs/compare.ts";
+
+const program = path.join(import.meta.dirname, "../receipts.mjs");
+const scratch = mkdtempSync(path.join(os.tmpdir(), "receipts-partial-"));
+afterAll(() => rmSync(scratch, { recursive: true, force: true }));
+
+const kinds = {
+  repeatable: {},
+  different: { command: ["echo", "other"] },
+  "missing-program": { command: ["no-such-program"] },
+  "missing-server": { requires: ["postgres"] },
+  "unpublished-libraries": { observed: true, dependencies: [".venv"] },
+} as const satisfies Record<string, Partial<Run>>;
+
+/** Publishes one run of each kind, and audits the copy with the command line. */
+async function auditRuns(names: readonly (keyof typeof kinds)[], ...flags: readonly string[]) {
+  const execution = {
+    exitCode: 0,
+    stdout: Buffer.from("done\n"),
+    stderr: Buffer.of(),
+    products: new Map(),
+    undeclared: [],
+    materials: new Map(),
+    usage: { startedOn: "2026-01-01T00:00:00.000Z", durationMs: 1, peakMemoryBytes: 1 },
+  };
+  const runs = names.map((name): Run => {
+    const planned: Run = {
+      id: `test/${name}`,
+      title: { en: name, ja: name },
+      directory: "content",
+      command: ["echo", "done"],
+      exitCode: 0,
+      materials: [],
+      products: [],
+      byproducts: [{ name: "stdout" }, { name: "stderr" }],
+      requires: [],
+      pages: [],
+    };
+    return { ...rowOf(planned, execution), ...kinds[name] };
+  });
+  const copy = mkdtempSync(path.join(scratch, "copy-"));
+  await publishCopy(
+    copy,
+    runs.map((run) => [run, execution]),
+  );
+  return spawnSync(process.execPath, [program, "audit", copy, ...flags], {
+    cwd: scratch,
+    encoding: "utf8",
+  });
+}
+
+test.for([
+  [["repeatable"], "reran 1 of 1", 0],
+  [["missing-program"], "reran 0 of 1", 2],
+  [["missing-program", "repeatable"], "reran 1 of 2", 2],
+  [["missing-server", "repeatable"], "reran 1 of 2", 2],
+  [["repeatable", "unpublished-libraries"], "reran 1 of 2", 0],
+  [["unpublished-libraries"], "reran 0 of 1", 2],
+  [["different", "missing-program"], "reran 1 of 2", 1],
+] as const)("audit --rerun of %j ends with %j and exits with %i", async ([names, count, code]) => {
+  const { stdout, status } = await auditRuns(names, "--rerun");
+  expect(stdout.trimEnd().split("\n").at(-1)).toBe(count);
+  expect(status, stdout).toBe(code);
+  expect(stdout.includes("--allow-partial")).toBe(code !== 0);
+  expect(stdout.includes("\nclean")).toBe(code === 0);
+});
+
+test.for([
+  [["missing-program", "repeatable"], 0],
+  [["different", "missing-program"], 1],
+] as const)(
+  "--allow-partial with %j lists the skipped run and exits with %i",
+  async ([names, code]) => {
+    const { stdout } = await auditRuns(names, "--rerun", "--allow-partial", "--format", "json");
+    expect(JSON.parse(stdout)).toMatchObject({ status: code, runs: 2, reran: 1 });
+    expect(stdout).toContain("program no-such-program was not found on PATH");
+  },
+);
+
+test("--allow-partial without --rerun is refused", async () => {
+  const { status, stderr } = await auditRuns(["repeatable"], "--allow-partial");
+  expect([status, stderr]).toEqual([2, expect.stringContaining("--allow-partial needs --rerun")]);
+});
