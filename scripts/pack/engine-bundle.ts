@@ -13,11 +13,15 @@ const assets = [
   "runs/starting/shuffle-listings.mjs",
 ];
 
+const engineEntryPoints = { receipts: "engine/receipts.mjs", index: "engine/index.ts" };
+
 /**
- * Bundles the engine as `receipts.mjs` and `index.mjs`. Returns the files, which belong in one directory, and the
- * inputs of the bundle.
+ * Bundles the engine, by default as `receipts.mjs` and `index.mjs`. Returns the files, which belong in one directory,
+ * and the inputs of the bundle.
  */
-export async function bundleEngine(): Promise<{
+export async function bundleEngine(
+  entryPoints: Readonly<Record<string, string>> = engineEntryPoints,
+): Promise<{
   readonly files: ReadonlyMap<string, Uint8Array>;
   readonly inputs: readonly string[];
 }> {
@@ -26,7 +30,7 @@ export async function bundleEngine(): Promise<{
     write: false,
     absWorkingDir: root,
     metafile: true,
-    entryPoints: { receipts: "engine/receipts.mjs", index: "engine/index.ts" },
+    entryPoints,
     outdir: "bin",
     outExtension: { ".js": ".mjs" },
     bundle: true,

@@ -1,16 +1,22 @@
 import { gunzipSync } from "node:zlib";
 import type { Manifest } from "@receipts/formats/engine/manifest.ts";
-import { archiveFile, programFile, programsTakenHome } from "@receipts/formats/site/take-home.ts";
+import {
+  archiveFile,
+  programFile,
+  programsTakenHome,
+  siteAuditFile,
+} from "@receipts/formats/site/take-home.ts";
 import { unpackTar } from "modern-tar";
 import type { Rerun } from "receipts/runs/index.ts";
 import { sha256, UnusableFile } from "receipts/runs/index.ts";
 import type { NpmPackage } from "../pack/npm-package.ts";
 import { digestOfFiles, type ProgramBuild } from "./program-build.ts";
 import { rerunProgram, runArchive } from "./run-archive.ts";
+import { packSiteAudit } from "./site-audit-archive.ts";
 
 /**
- * Returns the downloads by their names on the site: the packages, and for each run of yichus or evenly an archive
- * that repeats it. The same sources give the same bytes.
+ * Returns the downloads by their names on the site: the packages, for each run of yichus or evenly an archive
+ * that repeats it, and one archive that repeats all runs. The same sources give the same bytes.
  */
 export async function takeHomeFiles(
   {
@@ -42,6 +48,7 @@ export async function takeHomeFiles(
     if (program === undefined) continue;
     files.set(archiveFile(run), await runArchive(run, shown, { rerun, program }));
   }
+  files.set(siteAuditFile, await packSiteAudit(after.runs));
   return files;
 }
 

@@ -2,8 +2,12 @@ import type { Run } from "@receipts/formats/engine/manifest.ts";
 import {
   archiveFile,
   installLine,
+  programFile,
+  programsTakenHome,
   programVersion,
   rerunLine,
+  siteAuditCommand,
+  siteAuditFile,
 } from "@receipts/formats/site/take-home.ts";
 import { repositoryText } from "./repository.ts";
 
@@ -20,9 +24,7 @@ type TakeHome = {
  * made the archives.
  */
 export function takeHome(run: Run, place: string): TakeHome | undefined {
-  const text = repositoryText("build/deploy/take-home.json");
-  if (text === undefined) return undefined;
-  const digests: Readonly<Record<string, string>> = JSON.parse(text);
+  const digests = readDigests();
   const [program] = run.command;
   const version = programVersion(program, Object.keys(digests));
   const digest = digests[archiveFile(run)];
@@ -31,4 +33,23 @@ export function takeHome(run: Run, place: string): TakeHome | undefined {
     install: installLine(place, program, version),
     rerun: rerunLine(place, run, { version, digest }),
   };
+}
+
+/** Returns the command that repeats all runs of the site at `place`, or undefined if no build has made its packages. */
+export function rerunAllCommand(place: string): string | undefined {
+  const digests = readDigests();
+  const programs = programsTakenHome.map((program) =>
+    programFile(program, programVersion(program, Object.keys(digests)) ?? ""),
+  );
+  const packages = [...programs, siteAuditFile].map((file) => ({
+    file,
+    digest: digests[file] ?? "",
+  }));
+  return packages.some(({ digest }) => digest === "")
+    ? undefined
+    : siteAuditCommand(place, packages);
+}
+
+function readDigests(): Readonly<Record<string, string>> {
+  return JSON.parse(repositoryText("build/deploy/take-home.json") ?? "{}");
 }

@@ -1,5 +1,8 @@
 import type { Verdict } from "@receipts/formats/engine/manifest.ts";
 
+/** The number of runs, and of those that need each program. */
+type RerunCounts = { readonly all: number; readonly postgres: number; readonly bubblewrap: number };
+
 const en = {
   blog: {
     description:
@@ -40,11 +43,13 @@ const en = {
       "The checksum list covers every output, every input and the manifest. Download the site and run this in its root directory:",
     checkAlone:
       "You can also run the audit program yourself. It reports changed, missing and unexpected files, and lists what it did not check. It is a single file that needs only Node. Run it in the downloaded directory, or pass it the site’s URL:",
-    checkRerun:
-      "Those checks show that the files match their digests. To confirm that the programs really produce them, clone the repository and rerun everything. The audit uses the published inputs, and the build uses the repository’s. Both compare every output with its accepted digest.",
+    checkRerun: (all: number) =>
+      `Those checks show that the files match their digests. To confirm that the programs really produce them, run this command. It downloads this site’s programs, reruns all ${all} runs on the published inputs and compares every output. It needs Node 20.12 or newer, and no clone.`,
+    checkRerunNeeds: ({ all, postgres, bubblewrap }: RerunCounts) =>
+      `The last line should be “reran ${all} of ${all}”. PostgreSQL 15 or newer must be installed for ${postgres} of the runs, and Linux with bubblewrap for ${bubblewrap}. Without them, the audit lists the runs that it skipped and exits with code 2, unless you add --allow-partial.`,
     checkOne: "To rerun a single command, see the run’s own page.",
     checkSigned:
-      "None of these checks identifies the publisher. The project’s workflow signs each deploy with Sigstore. Name the repository that you trust, and these commands reject any other signer. The first verifies every file. The second verifies execution.json, which lists the page digests. The third checks every file against the digest of execution.json.",
+      "None of these checks identifies the publisher. The project’s workflow signs each deploy with Sigstore. Name the repository that you trust, and these commands reject any other signer. In a clone, npm run audit verifies every file. Alternatively, gh verifies execution.json, which lists the page digests, and audit.mjs checks every file against the digest of execution.json.",
     provesTitle: "What a passing audit does not prove",
     proves: [
       "It shows that a program is reproducible, not that it is correct. Read the source and its tests.",
@@ -96,12 +101,14 @@ const ja: typeof en = {
       "チェックサムの一覧には、すべての結果、入力、マニフェストが含まれます。サイトをダウンロードし、最上位のフォルダーで比較してください。",
     checkAlone:
       "このページが使うプログラムは、自分でも実行できます。変更されたファイル、足りないファイル、余分なファイルを示し、検証しなかったものも一覧にします。ファイルは1つで、必要なのはNodeだけです。ダウンロードしたフォルダーに置くか、URLを渡してください。",
-    checkRerun:
-      "ここまでで、ファイルが一覧と一致することがわかります。プログラムが本当にこの結果を出すかどうかは、リポジトリをクローンして実行すれば確かめられます。監査はこのサイトが公開している入力を、ビルドはリポジトリの入力を使います。どちらも、結果を承認済みのダイジェストとバイト単位で比べます。",
+    checkRerun: (all) =>
+      `ここまでで、ファイルが一覧と一致することがわかります。プログラムが本当にこの結果を出すかどうかは、次のコマンドで確かめられます。このサイトのプログラムをダウンロードし、公開されている入力で${all}件すべてを再実行して、出力をバイト単位で比べます。Node 20.12以降が必要です。クローンは要りません。`,
+    checkRerunNeeds: ({ all, postgres, bubblewrap }) =>
+      `すべて再実行できると、最後の行は「reran ${all} of ${all}」になります。${postgres}件にはPostgreSQL 15以降が、${bubblewrap}件にはLinuxとbubblewrapが必要です。これらがない場合、監査は再実行しなかったものを一覧にして、終了コード2で終わります。一部だけの再実行でよければ、--allow-partialを付けてください。`,
     checkOne:
       "コマンドを1つだけ実行することもできます。実行ごとのページに、フォルダーと結果が書いてあります。",
     checkSigned:
-      "ここまででは、誰が公開したかはわかりません。デプロイには、プロジェクトのワークフローがSigstoreで署名します。信頼するリポジトリを指定すると、ほかの署名は拒否されます。1つ目のコマンドは、すべてのファイルを検証します。2つ目は、ページのダイジェストを含むexecution.jsonを検証します。そのダイジェストを3つ目に渡すと、すべてのファイルと照合します。",
+      "ここまででは、誰が公開したかはわかりません。デプロイには、プロジェクトのワークフローがSigstoreで署名します。信頼するリポジトリを指定すると、ほかの署名は拒否されます。クローンの中でnpm run auditを実行すると、すべてのファイルを検証します。代わりにghで、ページのダイジェストを含むexecution.jsonを検証することもできます。そのダイジェストをaudit.mjsに渡すと、すべてのファイルと照合します。",
     provesTitle: "緑の表示では証明できないこと",
     proves: [
       "プログラムが同じバイト列をもう一度書いたことはわかります。プログラムが正しいかどうかは、コードとテストを読んで確かめてください。",

@@ -5,6 +5,9 @@ import type { Run } from "../engine/manifest.ts";
 
 export const programsTakenHome = ["yichus", "evenly"] as const;
 
+/** The package that audits the whole site and repeats all runs, relative to the site's base. */
+export const siteAuditFile = "archives/site-audit.tgz";
+
 /** Without it, npm 12 and newer refuse to install an archive from a URL. */
 const allowUrls = "--allow-remote=root";
 
@@ -49,4 +52,18 @@ export function rerunLine(
   const program = `${place}${programFile(run.command[0], version)}`;
   const archive = `${place}${archiveFile(run)}#${digest.slice(0, 8)}`;
   return `npx --yes ${allowUrls} --package=${program} --package=${archive} rerun`;
+}
+
+/**
+ * Returns the command that audits the site at `place` and repeats all its runs with only Node and npm.
+ * `packages` are the paths and digests of the programs and of `siteAuditFile`.
+ */
+export function siteAuditCommand(
+  place: string,
+  packages: readonly { readonly file: string; readonly digest: string }[],
+): string {
+  const options = packages.map(
+    ({ file, digest }) => `  --package=${place}${file}#${digest.slice(0, 8)}`,
+  );
+  return [`npx --yes ${allowUrls}`, ...options, `  site-audit ${place} --rerun`].join(" \\\n");
 }

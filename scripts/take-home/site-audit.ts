@@ -1,0 +1,55 @@
+import { existsSync } from "node:fs";
+import path from "node:path";
+import { runInShell } from "@receipts/command-line/run-in-shell.ts";
+import { command } from "@receipts/command-line/table.ts";
+import { CannotRun } from "@receipts/command-line/world.ts";
+import { programsTakenHome } from "@receipts/formats/site/take-home.ts";
+import { audit } from "receipts/audit/index.ts";
+import { auditEntry, receipts } from "receipts/command-line.ts";
+import type { Provided } from "receipts/runs/starting/index.ts";
+import { certificateCheck } from "../audit/certificates.ts";
+import { installations } from "../servers/postgres.ts";
+import { openRequirements } from "../servers/requirements.ts";
+
+// The program of `archives/site-audit.tgz`: `receipts audit` with this site's programs and servers, without a
+// clone. npx installs the packages of yichus and evenly beside this one.
+
+const home = path.dirname(import.meta.dirname);
+const packageDirectories = new Map([
+  ["race-ledger", home],
+  ...programsTakenHome.map((name) => [name, path.join(home, "..", name)] as const),
+]);
+
+const provided: Provided = {
+  async programs(names) {
+    const wanted = [...packageDirectories].filter(([name]) => names.has(name));
+    return new Map(
+      wanted.map(([name, directory]) => {
+        const module = moduleOf(name, directory);
+        return [name, { program: { kind: "node", module, reads: [directory] }, identity: name }];
+      }),
+    );
+  },
+  requirements: () => openRequirements(installations, { modules: path.join(home, "packages") }),
+};
+
+const siteAudit = command({
+  ...auditEntry,
+  about: `${auditEntry.about}, and verify the certificates inside its results`,
+  flags: { ...auditEntry.flags, json: { about: "print the report as JSON" } },
+  run: ({ place, ...options }) => {
+    for (const [name, directory] of packageDirectories) {
+      if (existsSync(moduleOf(name, directory))) continue;
+      throw new CannotRun(
+        `${name} is not installed beside site-audit. Use the whole command on the site's audit page.`,
+      );
+    }
+    return audit(place, { ...options, provided, checks: [certificateCheck(provided)] });
+  },
+});
+
+await runInShell({ ...siteAudit, name: "site-audit", version: receipts.version }, {});
+
+function moduleOf(program: string, directory: string): string {
+  return path.join(directory, "bin", `${program}.mjs`);
+}
