@@ -12,10 +12,14 @@ import os from "node:os";
 import path from "node:path";
 import { text } from "node:stream/consumers";
 import { gunzipSync } from "node:zlib";
+import { decodeManifest } from "@receipts/formats/engine/manifest.ts";
 import { archiveFile } from "@receipts/formats/site/take-home.ts";
 import { unpackTar } from "modern-tar";
 import { parse, walkSync } from "ultrahtml";
 import { afterAll, beforeAll, expect, test } from "vitest";
+import { publishCopy } from "../../engine/publishing/copy.testing.ts";
+import { hasBubblewrap } from "../../engine/runs/starting/bubblewrap.ts";
+import { acceptedExecution } from "../support/accepted-execution.ts";
 import { namespaceError, pathWithBlockedBubblewrap } from "../support/blocked-bubblewrap.ts";
 import { base, builtBytes, dist } from "../support/built-site.ts";
 import { type SiteServer, serveSite } from "./support/static-server.ts";
@@ -32,8 +36,12 @@ afterAll(async () => {
 
 /** The line as the page of a run shows it. */
 function lineOf(id: string): string {
+  return npxCommandOn(`en/runs/${id}`);
+}
+
+function npxCommandOn(page: string): string {
   const lines: string[] = [];
-  walkSync(parse(builtBytes(`en/runs/${id}/index.html`).toString()), (node) => {
+  walkSync(parse(builtBytes(`${page}/index.html`).toString()), (node) => {
     const [child] = node.children ?? [];
     if (node.name === "pre" && child?.value?.startsWith("npx --yes")) lines.push(child.value);
   });
@@ -83,6 +91,29 @@ test("without a working bubblewrap, the sample application's archive names its s
   );
   expect(said).toContain(`Sandbox: none (${namespaceError})`);
   expect([said.trimEnd().split("\n").at(-1), status]).toEqual(["same bytes", 0]);
+});
+
+test("the audit page's command reruns each combination of program and requirements", async () => {
+  const { runs } = decodeManifest(builtBytes("deploy-manifest.json").toString());
+  for (const page of ["en/audit", "ja/audit"]) {
+    const html = builtBytes(`${page}/index.html`).toString();
+    expect(html).toContain(`reran ${runs.length} of ${runs.length}`);
+    expect(npxCommandOn(page)).toBe(npxCommandOn("en/audit"));
+  }
+  // The whole site would take as long as a build.
+  const kinds = new Map(runs.map((run) => [`${run.command[0]} ${run.requires}`, run]));
+  const copy = path.join(scratch, "sample");
+  const sample = [...kinds.values()].map(
+    async (run) => [run, await acceptedExecution(run)] as const,
+  );
+  await publishCopy(copy, await Promise.all(sample));
+  const command = npxCommandOn("en/audit").replace(/site-audit \S+/, `site-audit '${copy}'`);
+  const { said, status } = await paste(command);
+  const skipped = hasBubblewrap("child processes") ? 0 : 1;
+  expect(said.trimEnd().split("\n").at(-1), said).toBe(
+    `reran ${kinds.size - skipped} of ${kinds.size}`,
+  );
+  expect(status, said).toBe(skipped === 0 ? 0 : 2);
 });
 
 test("what is not the same is told at its line", async () => {
