@@ -62,8 +62,8 @@ export const allowedSkips: readonly AllowedSkip[] = [
   {
     file: "tests/faults/faults.test.ts",
     title: /^disk: /,
-    reason: "Root in a container may not mount the small disk. Other users mount it with sudo.",
-    when: ({ isRoot, hasSysAdmin }) => isRoot && !hasSysAdmin,
+    reason: "Root in a container may not mount the small disk. Other users need sudo to mount it.",
+    when: ({ isRoot, hasSysAdmin, hasProgram }) => (isRoot ? !hasSysAdmin : !hasProgram("sudo")),
   },
 ];
 

@@ -85,6 +85,7 @@ const refused = "0 passed, 1 failed";
 test.for([
   ["tests/deploy/action.test.ts", "actionlint accepts it", withoutPrograms, githubRunner],
   ["tests/faults/faults.test.ts", "disk: nothing is lost", container, githubRunner],
+  ["tests/faults/faults.test.ts", "disk: without sudo", withoutPrograms, githubRunner],
   ["ledger/commands/folder-lock.test.ts", "two containers on one volume: x", container, debianRoot],
   [
     "engine/runs/starting/starting.test.ts",
