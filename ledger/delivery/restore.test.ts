@@ -1,7 +1,7 @@
 import { findingCount } from "@receipts/formats/ledger/verification.ts";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { type ClientPrograms, findClientPrograms } from "../../scripts/servers/client-programs.ts";
-import { makeCluster, startServer } from "../../scripts/servers/postgres.ts";
+import { createCluster, startServer } from "../../scripts/servers/postgres.ts";
 import { verifyLedger } from "../audit/verify.ts";
 import { migrationSources } from "../migrations/sources.ts";
 import type { Database } from "../store/database.ts";
@@ -23,7 +23,7 @@ type Stage = Awaited<ReturnType<typeof setUp>>;
 /** Starts two servers on clusters that know themselves apart. */
 async function setUp(programs: ClientPrograms) {
   const { installation } = programs;
-  const cluster = makeCluster(installation);
+  const cluster = await createCluster(installation);
   const [old, young] = [
     await startServer(installation),
     await startServer(installation, { cluster }),

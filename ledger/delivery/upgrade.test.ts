@@ -2,9 +2,10 @@ import { spawnSync } from "node:child_process";
 import { existsSync, rmSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { findingCount } from "@receipts/formats/ledger/verification.ts";
+import { createServerDirectory } from "@receipts/postgres/temporary-server.ts";
 import { expect, test } from "vitest";
 import { findClientPrograms } from "../../scripts/servers/client-programs.ts";
-import { makeCluster, ownFolder, startServer } from "../../scripts/servers/postgres.ts";
+import { createCluster, startServer } from "../../scripts/servers/postgres.ts";
 import { verifyLedger } from "../audit/verify.ts";
 import { migrationSources } from "../migrations/sources.ts";
 import { migrate } from "../store/migrate.ts";
@@ -35,8 +36,8 @@ test("after pg_upgrade the relay goes on, although the cluster is another", asyn
   const [was] = psql(old.url(), identifier).split("\n");
   await old.halt();
 
-  const next = makeCluster(installation);
-  const { folder, options } = ownFolder();
+  const next = await createCluster(installation);
+  const { path: folder, spawnOptions: options } = createServerDirectory("evenly-upgrade-");
   const bin = dirname(installation.postgres);
   const places = ["-b", bin, "-B", bin, "-d", join(old.folder, "data"), "-D", next.data];
   const upgraded = spawnSync(upgrade, [...places, "-U", "postgres", "-s", folder, "--no-sync"], {

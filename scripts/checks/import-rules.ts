@@ -40,7 +40,8 @@ const phaseMessage =
 const table: readonly (readonly [files: string, deny: readonly string[], message: string])[] = [
   ["lib/formats/**", [...pure, "../../**"], "lib/formats/ imports no other part of the project and no Node module."],
   ["lib/formats/*.ts", [...pure, parent], "lib/formats/ imports no other part of the project and no Node module."],
-  ["lib/{disk,postgres}/**", [...ourPackages, parent], "This library imports no other part of the project."],
+  ["lib/disk/**", [...ourPackages, parent], "This library imports no other part of the project."],
+  ["lib/postgres/**", ["@receipts/formats/**", "@receipts/command-line/**", ...programs, parent], "This library imports no other part of the project, except lib/disk/."],
   ["lib/command-line/**", [...pure, parent], "lib/command-line/ imports no program, and runs in a browser."],
   ["lib/command-line/run-in-shell.ts", ["@receipts/formats/**", ...programs, parent], "lib/command-line/ imports no program."],
 
@@ -61,7 +62,7 @@ const table: readonly (readonly [files: string, deny: readonly string[], message
   ["solver/race/**", ["@receipts/disk/**", "@receipts/command-line/**", ...programs, ...outsideSolver, ...folders("admission", "bosatsu", "interleaving")], "The race checker is independent of Bosatsu and starts its own server."],
 
   ["ledger/**", [...disk, shell, ...programs, ...folders("solver", "scripts", "site")], "The ledger does not import the solver, and runs in a browser."],
-  ["ledger/main.ts ledger/commands/** ledger/store/postgres.ts", [...yichus, ...folders("solver", "scripts", "site")], "The ledger does not import the solver."],
+  ["ledger/main.ts ledger/commands/** ledger/store/postgres.ts ledger/schedules/connect.ts", [...yichus, ...folders("solver", "scripts", "site")], "The ledger does not import the solver."],
 
   ["engine/**", [...programSources, ...folders("scripts", "site")], "The engine runs any program: it imports none of ours, and no page."],
   ["integrations/astro/**", [...programSources, ...folders("scripts", "site")], "The integration works for any site: it imports only the engine and lib/."],

@@ -2,8 +2,8 @@ import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { createServerDirectory } from "@receipts/postgres/temporary-server.ts";
 import type { Server } from "./postgres.ts";
-import { ownFolder } from "./postgres.ts";
 
 /** Debian has it outside the path of most users. */
 const programs = ["pgbouncer", "/usr/sbin/pgbouncer"];
@@ -28,7 +28,7 @@ export async function startPooler(
   server: Server,
   { connections }: { readonly connections: number },
 ): Promise<Pooler> {
-  const { folder, options } = ownFolder();
+  const { path: folder, spawnOptions: options } = createServerDirectory("evenly-pooler-");
   const users = join(folder, "users");
   writeFileSync(users, '"postgres" ""\n"shop" ""\n');
   const settings = join(folder, "pgbouncer.ini");

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import path from "node:path";
 import { expect, test } from "vitest";
-import { childrenOf, installations, isGone, startServer } from "./postgres.ts";
+import { hasExited, installations, listChildren, startServer } from "./postgres.ts";
 
 test("a killed server leaves no process, so that it can be started again at once", async () => {
   const [installation] = await installations();
@@ -11,10 +11,10 @@ test("a killed server leaves no process, so that it can be started again at once
     for (let round = 0; round < 5; round += 1) {
       const file = readFileSync(path.join(server.folder, "data", "postmaster.pid"), "utf8");
       const pid = Number(file.split("\n")[0]);
-      const children = childrenOf(pid);
+      const children = listChildren(pid);
       expect(children.length).toBeGreaterThan(3);
       await server.kill();
-      expect([pid, ...children].filter((each) => !isGone(each))).toEqual([]);
+      expect([pid, ...children].filter((each) => !hasExited(each))).toEqual([]);
       await server.restart();
     }
   } finally {

@@ -9,9 +9,10 @@ import {
   postgresServer,
 } from "@receipts/formats/site/run-requirements.ts";
 import { type Installation, notFoundMessage } from "@receipts/postgres/installations.ts";
+import type { ServerDirectory } from "@receipts/postgres/temporary-server.ts";
 import { type Requirements, Unavailable } from "receipts/runs/requirements.ts";
 import { packageFiles } from "./npm-packages.ts";
-import { type Cluster, installations, makeCluster, startServer } from "./postgres.ts";
+import { createCluster, installations, startServer } from "./postgres.ts";
 
 type Options = {
   /** Whether the empty cluster is the one that a checkout keeps from run to run. */
@@ -28,15 +29,18 @@ export function openRequirements(
     modules = path.join(import.meta.dirname, "../../node_modules"),
   }: Options = {},
 ): Requirements {
-  let made: { readonly cluster?: Cluster } | undefined;
+  let cluster: ServerDirectory | undefined;
+  let creating: Promise<ServerDirectory> | undefined;
   const preferred = async (): Promise<Installation> => {
     const [installation] = await find();
     if (installation === undefined) throw new Unavailable(notFoundMessage());
     return installation;
   };
-  const newServer = (installation: Installation) => {
-    made ??= fromKept ? {} : { cluster: makeCluster(installation) };
-    return startServer(installation, made);
+  const newServer = async (installation: Installation) => {
+    if (fromKept) return startServer(installation);
+    creating ??= createCluster(installation);
+    cluster = await creating;
+    return startServer(installation, { cluster });
   };
   return {
     async provide({ requires }, work) {
@@ -60,7 +64,7 @@ export function openRequirements(
         await server?.stop();
       }
     },
-    close: () => made?.cluster?.remove(),
+    close: () => cluster?.remove(),
   };
 }
 

@@ -1,4 +1,4 @@
-import { chmodSync, rmSync } from "node:fs";
+import { rmSync } from "node:fs";
 import type { Socket } from "node:net";
 import { connect, createServer } from "node:net";
 import { tmpdir } from "node:os";
@@ -20,7 +20,6 @@ const SOCKET = ".s.PGSQL.5432";
 export async function cutConnection(installation: Installation): Promise<Stage> {
   const server = await startServer(installation);
   const folder = temporaryDirectory(join(tmpdir(), "evenly-line-"));
-  chmodSync(folder, 0o755);
   let random: RandomBits | undefined;
   let struck = 0;
   const line = createServer((client) => {

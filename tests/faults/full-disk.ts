@@ -30,7 +30,7 @@ export async function fullDisk(installation: Installation): Promise<Stage> {
     throw new NotHere("a full disk takes a small one, and mounting it takes root on Linux");
   }
   const server = await startServer(installation, {
-    within: disk,
+    parent: disk,
     settings: { fsync: "on", full_page_writes: "on", min_wal_size: "2MB", max_wal_size: "8MB" },
   });
   const engine = retrying(await openPostgres(server.url()));

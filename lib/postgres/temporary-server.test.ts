@@ -1,0 +1,62 @@
+import { spawnSync } from "node:child_process";
+import { once } from "node:events";
+import { statSync } from "node:fs";
+import { type AddressInfo, createServer } from "node:net";
+import { dirname, join } from "node:path";
+import pg from "pg";
+import { afterAll, expect, test } from "vitest";
+import { findInstallation } from "./installations.ts";
+import { createServerDirectory, initializeCluster, launchServer } from "./temporary-server.ts";
+
+const installation = findInstallation() ?? expect.fail("PostgreSQL was not found");
+const directory = createServerDirectory("private-server-");
+await initializeCluster(installation, directory);
+
+const probe = createServer().listen(0, "127.0.0.1");
+await once(probe, "listening");
+const { port } = probe.address() as AddressInfo;
+await once(probe.close(), "close");
+
+const server = await launchServer(installation, directory, {
+  listen_addresses: "127.0.0.1",
+  port: String(port),
+});
+afterAll(() => server.stop("SIGINT").then(directory.remove));
+
+test("only the current user and the server can enter a server's directory", () => {
+  const { mode, uid } = statSync(directory.path);
+  expect(uid).toBe(process.getuid?.());
+  expect(mode & 0o777).toBe(uid === 0 ? 0o770 : 0o700);
+  if (uid !== 0) return;
+
+  const psql = join(dirname(installation.postgres), "psql");
+  const args = [
+    "-XAt",
+    "-h",
+    directory.path,
+    "-p",
+    String(port),
+    "-U",
+    "postgres",
+    "-c",
+    "select 1",
+  ];
+  const connectAs = (user: object) =>
+    spawnSync(psql, args, { ...user, cwd: "/", env: {}, encoding: "utf8" });
+  expect(connectAs({}).stdout).toBe("1\n");
+  const nobody = { uid: directory.spawnOptions.uid, gid: 65_534 };
+  for (const user of [{ uid: 1, gid: 1 }, { uid: 1, gid: 0 }, nobody]) {
+    expect(connectAs(user).stderr).toContain("Permission denied");
+  }
+});
+
+test("a server that listens on a TCP port rejects connections to it", async () => {
+  const client = new pg.Client({ host: "127.0.0.1", port, user: "postgres", ssl: false });
+  await expect(client.connect()).rejects.toThrow("pg_hba.conf rejects connection");
+});
+
+test("a server that cannot start is reported with its log", async () => {
+  await expect(launchServer(installation, directory, {})).rejects.toThrow(
+    /lock file .* already exists/,
+  );
+});

@@ -1,0 +1,128 @@
+import { type ChildProcess, spawn, spawnSync } from "node:child_process";
+import { chmodSync, chownSync, mkdtempSync, rmSync } from "node:fs";
+import { Socket } from "node:net";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import type { Readable } from "node:stream";
+import { endAfterUs, removeAfterUs } from "@receipts/disk/cleanup-on-exit.ts";
+import type { Installation } from "./installations.ts";
+
+/** A temporary directory for a cluster and its socket. Only this user and the server can enter it. */
+export type ServerDirectory = {
+  readonly path: string;
+  /** The cluster's data directory, which does not exist at first. */
+  readonly data: string;
+  /** Runs a program in the directory, as the server's user. */
+  readonly spawnOptions: {
+    readonly uid?: number;
+    readonly gid?: number;
+    readonly cwd: string;
+    readonly env: Readonly<Record<string, string>>;
+  };
+  readonly remove: () => void;
+};
+
+/** A running server. It does not keep this process alive, and is stopped when this process ends. */
+export type ServerProcess = {
+  readonly child: ChildProcess;
+  readonly log: Readable;
+  /** Signals the server and waits for its exit. SIGINT is a fast shutdown, and SIGQUIT an immediate one. */
+  readonly stop: (signal: "SIGINT" | "SIGQUIT" | "SIGKILL") => Promise<void>;
+};
+
+/** The directory's permissions protect the socket. Nothing would protect a TCP port, so TCP is rejected. */
+const initdbArguments = [
+  ...["-U", "postgres", "--auth-local=trust", "--auth-host=reject", "-E", "UTF8", "--locale=C"],
+  ...["--no-sync", "--no-instructions", "--wal-segsize=1"],
+];
+
+const defaultSettings = { listen_addresses: "", fsync: "off", full_page_writes: "off" };
+
+/** The server's group under root. It has no members: Debian reserves 65000 to 65533. */
+const serverGroupId = 65_530;
+
+/** Cached, because spawning is slow in a process with a large heap. */
+let nobodyUserId: number | undefined;
+
+/**
+ * Creates a directory with mode 0700, which is removed when this process ends. PostgreSQL refuses to run as root, so
+ * under root the server runs as `nobody` and enters through a group of its own. That keeps out other processes of
+ * `nobody`, and root remains the owner, as it must be in a sandbox without capabilities.
+ */
+export function createServerDirectory(prefix: string, parent = tmpdir()): ServerDirectory {
+  const path = mkdtempSync(join(parent, prefix));
+  removeAfterUs(path);
+  const env = { PATH: process.env["PATH"] ?? "", LC_ALL: "C", TZ: "UTC", HOME: path };
+  const remove = () => rmSync(path, { recursive: true, force: true });
+  const directory = { path, data: join(path, "data"), spawnOptions: { cwd: path, env }, remove };
+  if (process.getuid?.() !== 0) return directory;
+  nobodyUserId ??= Number(spawnSync("id", ["-u", "nobody"], { encoding: "utf8" }).stdout);
+  chownSync(path, 0, serverGroupId);
+  chmodSync(path, 0o770);
+  return { ...directory, spawnOptions: { uid: nobodyUserId, gid: serverGroupId, cwd: path, env } };
+}
+
+/** Creates an empty cluster in `directory.data`. Rejects with the error output of initdb. */
+export async function initializeCluster({ initdb }: Installation, directory: ServerDirectory) {
+  const child = spawnIn(directory, initdb, ["-D", directory.data, ...initdbArguments]);
+  endAfterUs(child, "KILL", { withGroup: true });
+  const output = await readErrorOutput(child);
+  if (child.exitCode !== 0) throw new Error(output);
+}
+
+/** Starts a server on the directory's cluster, with its socket in the directory. Rejects with the server's log. */
+export async function launchServer(
+  { postgres }: Installation,
+  directory: ServerDirectory,
+  settings: Readonly<Record<string, string>>,
+): Promise<ServerProcess> {
+  const options = Object.entries({ ...defaultSettings, ...settings }).flatMap(([name, value]) => [
+    "-c",
+    `${name}=${value}`,
+  ]);
+  const child = spawnIn(directory, postgres, [
+    "-D",
+    directory.data,
+    "-k",
+    directory.path,
+    ...options,
+  ]);
+  // On SIGQUIT the server also kills its suspended backends.
+  endAfterUs(child, "QUIT");
+  const exited = new Promise((resolve) => child.once("exit", resolve));
+  const readyMessage = "system is ready to accept";
+  const output = await readErrorOutput(child, readyMessage);
+  if (!output.includes(readyMessage)) throw new Error(output);
+  child.unref();
+  if (child.stderr instanceof Socket) child.stderr.unref();
+  const stop: ServerProcess["stop"] = async (signal) => {
+    child.ref();
+    child.kill(signal);
+    await exited;
+  };
+  return { child, log: child.stderr, stop };
+}
+
+/** Spawns a program in its own process group, so that Ctrl-C reaches only this process. */
+function spawnIn({ spawnOptions }: ServerDirectory, program: string, args: readonly string[]) {
+  return spawn(program, args, {
+    ...spawnOptions,
+    detached: true,
+    stdio: ["ignore", "ignore", "pipe"],
+  });
+}
+
+/** Collects standard error until it contains `marker` or the program has ended. Later output is discarded. */
+function readErrorOutput(child: ChildProcess, marker?: string): Promise<string> {
+  let output = "";
+  return new Promise((resolve, reject) => {
+    const collect = (chunk: Buffer) => {
+      output += chunk.toString("utf8");
+      if (marker === undefined || !output.includes(marker)) return;
+      child.stderr?.off("data", collect);
+      resolve(output);
+    };
+    child.stderr?.on("data", collect);
+    child.once("error", reject).once("close", () => resolve(output.trim()));
+  });
+}
