@@ -72,12 +72,8 @@ const openingAdvice: Advice = [
     /^(ECONNREFUSED|ENOENT|ETIMEDOUT|EHOSTUNREACH|ENETUNREACH)/,
     "Start the server, or check the URL",
   ],
-  [/^(ENOTFOUND|EAI_AGAIN|ERR_INVALID_URL)/, "Check the URL"],
+  [/^(ENOTFOUND|EAI_AGAIN)/, "Check the URL"],
   [/^3D000/, "Check the database name, or create it with `createdb` and then `evenly migrate`"],
-  [
-    /password must be a string/,
-    "The server requires a password: set PGPASSWORD, or include it in the URL",
-  ],
   [/^28/, "Check the user name and password"],
   [/^(53300|57P03)/, "Try again in a moment"],
 ];

@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import { connectAsPsql, isDirect } from "@receipts/postgres/connect.ts";
+import { type ClientClass, connectAsPsql, isDirect } from "@receipts/postgres/connect.ts";
 import pg from "pg";
 import type { Client } from "../types.ts";
 import { appRoles } from "./app-role.ts";
@@ -43,9 +43,9 @@ export function openPostgres(url: string): Promise<Database> {
   return connectAsPsql(url, openAt);
 }
 
-async function openAt(connectionString: string): Promise<Database> {
+async function openAt(Client: ClientClass): Promise<Database> {
   const pool = new pg.Pool({
-    connectionString,
+    Client,
     max: CONNECTIONS_MAX,
     application_name: "evenly",
     // Sends statements without waiting for the replies to earlier ones.

@@ -25,6 +25,7 @@ const contents = {
     readme: [
       "docs/admit/quick-start.md",
       "docs/admit/postgresql.md",
+      "docs/connection-urls.md",
       "docs/admit/services.md",
       "docs/admit/rules.md",
       "docs/admit/batches.md",

@@ -1,5 +1,6 @@
-import { connectAsPsql, isDirect } from "@receipts/postgres/connect.ts";
-import pg from "pg";
+import { type ClientClass, connectAsPsql, isDirect } from "@receipts/postgres/connect.ts";
+import { ConnectionSettingsError } from "@receipts/postgres/parameters.ts";
+import type pg from "pg";
 import { AdmissionError } from "./error.ts";
 import { QueryFailure, type Session, sessionOn } from "./session.ts";
 
@@ -21,7 +22,8 @@ export function connectionTo(url: string): Connection {
   return {
     session: async () => {
       current ??= await connectAsPsql(url, open).catch((error: unknown) => {
-        throw new QueryFailure(error);
+        if (!(error instanceof ConnectionSettingsError)) throw new QueryFailure(error);
+        throw new AdmissionError("setup", `The database cannot be used: ${error.message}.`);
       });
       return current.session;
     },
@@ -35,17 +37,13 @@ export function connectionTo(url: string): Connection {
 
 type Opened = { readonly client: pg.Client; readonly session: Session };
 
-async function open(connectionString: string): Promise<Opened> {
-  const client = new pg.Client({
-    connectionString,
+async function open(Client: ClientClass): Promise<Opened> {
+  const client = new Client({
     fallback_application_name: "yichus",
-    connectionTimeoutMillis: connectTimeoutMs(connectionString),
     keepAlive: true,
     keepAliveInitialDelayMillis: 30_000,
     pipeline: true,
   });
-  // Without a listener, losing an idle connection would crash the process. The next query fails instead.
-  client.on("error", () => undefined);
   try {
     await client.connect();
     return { client, session: sessionOn(client, await isDirect(client)) };
@@ -54,10 +52,4 @@ async function open(connectionString: string): Promise<Opened> {
     client.end().catch(() => undefined);
     throw error;
   }
-}
-
-/** Reads libpq's setting, which the driver ignores. Zero means no timeout. */
-function connectTimeoutMs(url: string): number {
-  const seconds = /[?&]connect_timeout=(\d+)/.exec(url)?.[1] ?? process.env["PGCONNECT_TIMEOUT"];
-  return Number(seconds) * 1000 || 0;
 }

@@ -1,0 +1,227 @@
+import { spawnSync } from "node:child_process";
+import { randomBytes } from "node:crypto";
+import { copyFileSync, mkdirSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { createServerDirectory } from "@receipts/postgres/temporary-server.ts";
+import { afterAll, afterEach, expect, test, vi } from "vitest";
+import { connectorTo } from "../../ledger/schedules/connect.ts";
+import { openPostgres } from "../../ledger/store/postgres.ts";
+import { freePort } from "../../scripts/free-port.ts";
+import { findClientPrograms } from "../../scripts/servers/client-programs.ts";
+import { startServer } from "../../scripts/servers/postgres.ts";
+import { connectionTo } from "../../solver/postgres/connection.ts";
+
+// Each URL must lead every client of ours to the session that it leads psql to, or fail as psql does.
+
+const programs = (await findClientPrograms()) ?? expect.fail("psql was not found");
+const psqlVersion = Number(/\d+/.exec(programs.installation.name)?.[0]);
+const password = randomBytes(12).toString("hex");
+const port = await freePort();
+const files = createServerDirectory("connection-urls-");
+
+for (const name of ["localhost", "certified"]) {
+  const request = `req -new -x509 -days 2 -nodes -subj /CN=${name} -addext subjectAltName=DNS:${name}`;
+  const args = [...request.split(" "), "-out", `${name}.crt`, "-keyout", `${name}.key`];
+  expect(spawnSync("openssl", args, files.spawnOptions).status).toBe(0);
+}
+
+const writeFile = (name: string, text: string | Buffer, mode = 0o600) =>
+  writeFileSync(join(files.path, name), text, { mode });
+
+writeFile(
+  "hba.conf",
+  `local all all trust
+hostssl all certified 127.0.0.1/32 cert
+host all cleartext 127.0.0.1/32 password
+hostnossl all plain 127.0.0.1/32 scram-sha-256
+host all app 127.0.0.1/32 scram-sha-256
+`,
+  0o644,
+);
+writeFile("services", "[staging]\ndbname=staging\n");
+writeFile("pg_service.conf", "[system]\ndbname=staging\nuser=plain\n");
+writeFile("passwords", `# comment\nother:*:*:*:wrong\r\nlocalhost:${port}:*:app:${password}\r\n`);
+writeFile("open-passwords", `*:*:*:*:${password}\n`, 0o644);
+mkdirSync(join(files.path, "home/.postgresql"), { recursive: true });
+writeFile("home/.pg_service.conf", "[own]\ndbname=staging\n");
+copyFileSync(join(files.path, "certified.crt"), join(files.path, "home/.postgresql/root.crt"));
+
+const primary = await startServer(programs.installation, {
+  settings: {
+    cluster_name: "primary",
+    listen_addresses: "127.0.0.1",
+    port: String(port),
+    hba_file: join(files.path, "hba.conf"),
+    ssl: "on",
+    ssl_cert_file: join(files.path, "localhost.crt"),
+    ssl_key_file: join(files.path, "localhost.key"),
+    ssl_ca_file: join(files.path, "certified.crt"),
+    ssl_max_protocol_version: "TLSv1.2",
+  },
+});
+const standby = await startServer(programs.installation, {
+  settings: { cluster_name: "standby", port: String(port) },
+});
+const createDatabases = `create database app; create database staging; create database "a+b/c";`;
+const createRoles = ["app", "cleartext", "plain", "certified"].map(
+  (role) => `create role ${role} login password '${password}';`,
+);
+for (const server of [primary, standby]) {
+  programs.psql(`${server.url()}&port=${port}`, createDatabases + createRoles.join(""));
+}
+await standby.halt();
+writeFileSync(join(standby.folder, "data", "standby.signal"), "", { mode: 0o644 });
+await standby.restart();
+
+afterEach(() => void vi.unstubAllEnvs());
+afterAll(async () => {
+  await Promise.all([primary.stop(), standby.stop()]);
+  files.remove();
+});
+
+const query = `select concat_ws(' ', current_setting('cluster_name'), current_database(), session_user,
+  (select 'tls' from pg_stat_ssl where pid = pg_backend_pid() and ssl),
+  nullif(current_setting('search_path'), '"$user", public')) as session`;
+
+const clients: Readonly<Record<string, (url: string) => Promise<unknown>>> = {
+  evenly: async (url) => {
+    const database = await openPostgres(url);
+    // Concurrent transactions make the pool open a second connection.
+    const read = () => database.transaction("owner", (session) => session.query(query));
+    const [, rows] = await Promise.all([read(), read()]).finally(database.close);
+    return rows[0]?.["session"];
+  },
+  "evenly execute-schedules": async (url) => {
+    const connection = await connectorTo(url)();
+    return connection.run(query).finally(connection.close);
+  },
+  yichus: async (url) => {
+    const connection = connectionTo(url);
+    const session = await connection.session();
+    return (await session({ text: query }).finally(connection.drop))[0]?.[0]?.[0];
+  },
+};
+
+type Case = readonly [
+  url: string,
+  expected: string | RegExp,
+  environment?: Readonly<Record<string, string>>,
+];
+
+const tcp = "app:PASSWORD@localhost/app";
+
+const cases: readonly Case[] = [
+  ["", "primary app app"],
+  ["?dbname=staging", "primary staging app"],
+  ["/app?dbname=postgres&dbname=staging", "primary staging app"],
+  ["/staging?dbname=", "primary app app", { PGDATABASE: "postgres" }],
+  ["/a+b%2Fc", "primary a+b/c app"],
+  ["?dbname=a+b/c", "primary a+b/c app"],
+  ["", "primary staging app", { PGDATABASE: "staging" }],
+  ["app@/app?user=plain", "primary app plain"],
+  ["?service=staging", "primary staging app", { PGSERVICEFILE: "FILES/services" }],
+  ["", "primary staging app", { PGSERVICE: "own", HOME: "FILES/home", PGDATABASE: "app" }],
+  ["/app?service=own", "primary app app", { HOME: "FILES/home" }],
+  ["?service=system", "primary staging plain", { PGSYSCONFDIR: "FILES" }],
+  ["?service=absent", /service in the URL: there is no/],
+  ["?dbnam=staging", /dbnam in the URL/],
+  ["?options=-c%20search_path%3Dshop", "primary app app shop"],
+  ["", "primary app app shop", { PGOPTIONS: "-csearch_path=shop" }],
+  ["?options=", "primary app app", { PGOPTIONS: "-csearch_path=shop" }],
+
+  ["?host=FILES,STANDBY,PRIMARY", "standby app app"],
+  ["?host=STANDBY,PRIMARY&port=1,PORT", "primary app app"],
+  ["app:PASSWORD@%2Fabsent:1,localhost:PORT/app", "primary app app tls"],
+  ["?host=FILES,FILES/home", /no listed host can be used/],
+  ["app:wrong@/app?host=localhost,STANDBY", /password authentication failed/],
+  ["?host=STANDBY,PRIMARY&target_session_attrs=read-write", "primary app app"],
+  ["?host=STANDBY,PRIMARY", "primary app app", { PGTARGETSESSIONATTRS: "primary" }],
+  ["?host=PRIMARY,STANDBY&target_session_attrs=read-only", "standby app app"],
+  ["?host=PRIMARY,STANDBY&target_session_attrs=prefer-standby", "standby app app"],
+  ["?target_session_attrs=prefer-standby", "primary app app"],
+  ["?target_session_attrs=standby", /target_session_attrs is standby/],
+  ["app:PASSWORD@/app?host=STANDBY", "primary app app tls", { PGHOSTADDR: "127.0.0.1" }],
+
+  ["app@localhost/app?passfile=FILES/passwords", "primary app app tls"],
+  ["app@localhost/app", "primary app app tls", { PGPASSFILE: "FILES/passwords" }],
+  ["app@localhost/app", "primary app app tls", { PGPASSWORD: "PASSWORD" }],
+  ["app@localhost/app?passfile=FILES/open-passwords", /chmod 600/],
+  ["app@localhost/app", /requires a password/],
+
+  [tcp, "primary app app tls"],
+  ["plain:PASSWORD@localhost/app", "primary app plain"],
+  ["plain:PASSWORD@localhost/app", /no pg_hba.conf entry/, { PGREQUIRESSL: "1" }],
+  ["?sslmode=require", "primary app app"],
+  [`${tcp}?sslmode=disable`, "primary app app"],
+  [`${tcp}?sslmode=allow`, "primary app app"],
+  [`${tcp}?sslmode=require`, "primary app app tls"],
+  [`${tcp}?sslmode=require`, /certificate/, { HOME: "FILES/home" }],
+  [tcp, /self-signed certificate/, { PGSSLMODE: "verify-full" }],
+  [
+    `${tcp}?sslmode=verify-full&sslrootcert=FILES/localhost.crt&hostaddr=127.0.0.1`,
+    "primary app app tls",
+  ],
+  [
+    `${tcp}?sslmode=verify-full&sslrootcert=FILES/localhost.crt&host=other.invalid&hostaddr=127.0.0.1`,
+    /altnames/,
+  ],
+  [
+    `${tcp}?sslmode=verify-ca&sslrootcert=FILES/localhost.crt&host=127.0.0.1`,
+    "primary app app tls",
+  ],
+  [`${tcp}?sslmode=require&ssl_min_protocol_version=TLSv1.3`, /protocol version/],
+  [
+    "certified@localhost/app",
+    "primary app certified tls",
+    { PGSSLCERT: "FILES/certified.crt", PGSSLKEY: "FILES/certified.key" },
+  ],
+
+  [`${tcp}?sslmode=require&channel_binding=require`, "primary app app tls"],
+  [`${tcp}?sslmode=disable&channel_binding=require`, /channel_binding/],
+  ["cleartext:PASSWORD@localhost/app?channel_binding=require", /channel_binding/],
+  ["", /channel_binding/, { PGCHANNELBINDING: "require" }],
+  [`${tcp}?require_auth=scram-sha-256`, "primary app app tls"],
+  [`${tcp}?require_auth=none`, /method is scram-sha-256/],
+  ["cleartext:PASSWORD@localhost/app?require_auth=password,md5", "primary app cleartext tls"],
+  ["cleartext:PASSWORD@localhost/app?require_auth=!password", /method is password/],
+  ["?require_auth=scram-sha-256", /method is none/],
+];
+
+const placeholders: Readonly<Record<string, string>> = {
+  FILES: files.path,
+  PRIMARY: primary.folder,
+  STANDBY: standby.folder,
+  PASSWORD: password,
+  PORT: String(port),
+};
+
+const expand = (text: string) =>
+  text.replace(/FILES|PRIMARY|STANDBY|PASSWORD|PORT/g, (name) => placeholders[name] ?? name);
+
+test.for(cases)("postgres://%s gives %s, as in psql", async ([rest, expected, variables]) => {
+  const url = `postgres://${expand(rest)}`;
+  const environment = {
+    HOME: "FILES",
+    PGHOST: "PRIMARY",
+    PGPORT: "PORT",
+    PGUSER: "app",
+    ...variables,
+  };
+  for (const name of Object.keys(process.env))
+    if (name.startsWith("PG")) vi.stubEnv(name, undefined);
+  for (const [name, value] of Object.entries(environment)) vi.stubEnv(name, expand(value));
+
+  if (psqlVersion >= 16 || !url.includes("require_auth")) {
+    const { stdout, stderr } = spawnSync(programs.path("psql"), ["-XAtw", "-c", query, url], {
+      encoding: "utf8",
+    });
+    expect(stdout.trim(), stderr).toBe(typeof expected === "string" ? expected : "");
+  }
+  for (const [name, connect] of Object.entries(clients)) {
+    const outcome = await connect(url).catch((error: Error) => `failed: ${error.message}`);
+    expect(outcome, name).toEqual(
+      typeof expected === "string" ? expected : expect.stringMatching(expected),
+    );
+    expect(outcome, name).not.toContain(password);
+  }
+});
