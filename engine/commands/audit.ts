@@ -9,7 +9,7 @@ import type { Provided } from "../runs/starting/provided.ts";
 
 export type AuditOptions = {
   readonly rerun: boolean;
-  readonly "allow-partial": boolean;
+  readonly "allow-partial"?: boolean;
   readonly manifest: string | undefined;
   readonly execution: string | undefined;
   readonly json: boolean;
@@ -26,7 +26,7 @@ export type AuditOptions = {
 /** Audits a published directory or URL, prints the report, and returns the exit code. */
 export async function audit(location: string, options: AuditOptions): Promise<number> {
   const { rerun, json, checks = [], signatures, wait, annotate = false } = options;
-  const allowPartial = options["allow-partial"];
+  const allowPartial = options["allow-partial"] ?? false;
   if (allowPartial && !rerun) {
     throw new CannotRun("--allow-partial needs --rerun. To check only the files, leave it out.");
   }
