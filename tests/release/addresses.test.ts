@@ -1,17 +1,31 @@
+import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { fixtureLines } from "./fixture-files.ts";
-import { base, builtFiles } from "./support.ts";
+import { base, builtBytes, builtFiles } from "./support.ts";
 
 // Each list has the files that a build of its commit published, except those named after their digest. An English
 // page or card implies the Japanese one. A page that moves leaves a redirect, which is a file too.
 
-test.each(["daabe73", "ebc0129"])("every page and file of release %s keeps its URL", (commit) => {
-  const released = fixtureLines(`routes-${commit}.txt`).flatMap((name) => [
-    name,
-    name.replace(/^(cards\/)?en\//, "$1ja/"),
-  ]);
-  const built = new Set(builtFiles());
-  // Crawlers read robots.txt only at a host's root.
-  const expected = base === "/" ? [] : ["robots.txt"];
-  expect([...new Set(released)].filter((name) => !built.has(name))).toEqual(expected);
-});
+test.each(["daabe73", "ebc0129", "e06da01"])(
+  "every page and file of release %s keeps its URL",
+  (commit) => {
+    const released = fixtureLines(`routes-${commit}.txt`).flatMap((name) => [
+      name,
+      name.replace(/^(cards\/)?en\//, "$1ja/"),
+    ]);
+    const built = new Set(builtFiles());
+    // Crawlers read robots.txt only at a host's root.
+    const expected = base === "/" ? [] : ["robots.txt"];
+    expect([...new Set(released)].filter((name) => !built.has(name))).toEqual(expected);
+  },
+);
+
+test.each(["yichus", "evenly", "receipts", "receipts-astro"])(
+  "programs/%s-0.1.0.tgz is the current package, and stays in the checksum list",
+  (name) => {
+    const { version } = JSON.parse(readFileSync("package.json", "utf8"));
+    const released = `programs/${name}-0.1.0.tgz`;
+    expect(builtBytes(released).equals(builtBytes(`programs/${name}-${version}.tgz`))).toBe(true);
+    expect(builtBytes("SHA256SUMS").toString()).toContain(`  ${released}\n`);
+  },
+);

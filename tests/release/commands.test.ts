@@ -33,6 +33,13 @@ const yichusLines = [
   "race a.sql --result r.json --expect e.json --runs 100",
   "lsp --stdio",
   "repl",
+  // Since e06da01.
+  "admit rules.json --batch b.csv --state s.csv --accept-state --key-column k --balance-column b --ignore-column i",
+  "admit rules.json --batch b.csv --database d --table t --ids-table i --dry-run --scale 2 --amount-field a --decimal-mark ,",
+  "watch rules.json --batch b.csv --state s.csv --key-column k --balance-column b --ignore-column i --scale 2 --amount-field a --decimal-mark .",
+  "race a.sql --report r.html --strict --first --logs audit",
+  "race --setup s --serve s --call a=/buy --header h:v --rule r --restart --no-sandbox",
+  "lsp --stdio --clientProcessId 1",
 ];
 
 const [kept, output] = ["--database d --data f", "--format json --result r"];
@@ -92,6 +99,14 @@ const receiptsLines = [
   "publish public",
   `audit public --rerun --manifest ${digest} --execution ${digest}`,
   "pull-request",
+  // Since e06da01.
+  "add cities/total --writes o --temporary t --dependency d --env A=1 --secret-env B --publish p --withhold w -- sh total.sh",
+  "add cities/total --stderr --normalize n --tolerance 1e-6 --timeout 60 -- sh total.sh",
+  "remove cities/total",
+  "list",
+  "status",
+  "publish public --allow-unavailable",
+  "pull-request --allow-unavailable",
 ];
 
 const commandLines = [
@@ -104,13 +119,21 @@ test.each(commandLines)("the released command line is accepted: %s", (line) => {
   expect(usageError(line.split(" "))).toBeUndefined();
 });
 
-/** One line for each command of ebc0129: `evenly export --to=csv,jsonl --result --help`. */
-const listed = fixtureLines("flags.txt").map((line) => {
-  const [command = "", ...flags] = line.split(/ (?=--)/);
-  return { command, flags: flags.filter((flag) => flag !== "--help") };
-});
-const commands = listed.filter(({ command }) => !command.startsWith("npm "));
-const withFlags = commands.filter(
+/** Reads a list with one line for each command: `evenly export --to=csv,jsonl --result --help`. */
+function readFlags(fixture: string) {
+  return fixtureLines(fixture).map((line) => {
+    const [command = "", ...flags] = line.split(/ (?=--)/);
+    return { command, flags: flags.filter((flag) => flag !== "--help") };
+  });
+}
+
+const listed = readFlags("flags.txt");
+const listedLater = readFlags("e06da01/flags.txt");
+const programCommands = [...listed, ...listedLater].filter(
+  ({ command }) => !command.startsWith("npm "),
+);
+const commands = [...new Map(programCommands.map((entry) => [entry.command, entry])).values()];
+const withFlags = programCommands.filter(
   ({ command, flags }) => command.includes(" ") && flags.length > 0,
 );
 
@@ -129,6 +152,13 @@ test.each(withFlags)("$command accepts every released flag and choice", ({ comma
 test("every released npm script exists", () => {
   const { scripts } = JSON.parse(readFileSync("package.json", "utf8"));
   const released = listed.flatMap(({ command }) => /^npm run (.+)/.exec(command)?.[1] ?? []);
+  expect(released).toHaveLength(20);
+  expect(Object.keys(scripts)).toEqual(expect.arrayContaining(released));
+});
+
+test("every npm script of release e06da01 exists", () => {
+  const { scripts } = JSON.parse(readFileSync("package.json", "utf8"));
+  const released = listedLater.flatMap(({ command }) => /^npm run (.+)/.exec(command)?.[1] ?? []);
   expect(released).toHaveLength(20);
   expect(Object.keys(scripts)).toEqual(expect.arrayContaining(released));
 });

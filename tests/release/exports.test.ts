@@ -10,3 +10,8 @@ test("the packed packages keep every command, entry point, value and type of rel
   const current = new Set(names.flatMap((name) => exportsOf(directoryOf(name))));
   expect(fixtureLines("exports.txt").filter((line) => !current.has(line))).toEqual([]);
 });
+
+test("the packed packages keep every command, entry point, value and type of release e06da01", () => {
+  const current = new Set(names.flatMap((name) => exportsOf(directoryOf(name))));
+  expect(fixtureLines("e06da01/exports.txt").filter((line) => !current.has(line))).toEqual([]);
+});

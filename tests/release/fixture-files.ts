@@ -15,6 +15,11 @@ export function fixtureLines(name: string): readonly string[] {
   return fixtureText(name).trimEnd().split("\n");
 }
 
+/** Reads a pg_dump without its \restrict lines, which a psql from before August 2025 does not know. */
+export function fixtureDump(name: string): string {
+  return fixtureText(name).replace(/^\\(un)?restrict .*$/gm, "");
+}
+
 /** Creates an empty directory, which is removed when the running test ends. */
 export function scratchDirectory(): string {
   const directory = realpathSync(mkdtempSync(path.join(tmpdir(), "release-")));

@@ -44,7 +44,7 @@ export function usageError([name, ...words]: readonly string[]): string | undefi
 /** Starts an empty PostgreSQL server. Returns its superuser URL and a function that runs a psql script on it. */
 export async function startPostgres(): Promise<{
   readonly url: string;
-  readonly psql: (script: string) => void;
+  readonly psql: (script: string) => string;
   readonly stop: () => Promise<void>;
 }> {
   const programs = await findClientPrograms();

@@ -1,0 +1,93 @@
+import { createHash } from "node:crypto";
+import { readdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+import path from "node:path";
+import { describe, expect, test } from "vitest";
+import { copyOfFixture, fixturePath, fixtureText } from "./fixture-files.ts";
+import { installedPackages } from "./installed-packages.ts";
+
+const { run } = installedPackages("receipts");
+
+/** Copies the project and its published copy. Git's files are stored under other names, so that they do not apply here. */
+function openProject() {
+  const directory = copyOfFixture("e06da01/receipts");
+  const project = path.join(directory, "project");
+  for (const name of ["gitignore", "gitattributes"]) {
+    renameSync(path.join(project, name), path.join(project, `.${name}`));
+  }
+  const receipts = (line: string, expectedStatus = 0) => {
+    const { status, stdout, stderr } = run("receipts", line.split(" "), project);
+    expect(status, `receipts ${line}: ${stdout}${stderr}`).toBe(expectedStatus);
+    return stdout;
+  };
+  return { project, published: path.join(directory, "published"), receipts };
+}
+
+/** Reads every file below a directory, by relative path. */
+function readTree(directory: string): Readonly<Record<string, string>> {
+  const files = readdirSync(directory, { recursive: true, withFileTypes: true })
+    .filter((entry) => entry.isFile())
+    .map((entry) => path.join(entry.parentPath, entry.name));
+  return Object.fromEntries(
+    files.map((file) => [path.relative(directory, file), readFileSync(file, "utf8")]),
+  );
+}
+
+describe("a project of e06da01", () => {
+  test("reruns as good, and accept changes neither its results nor its figures", () => {
+    const { project, receipts } = openProject();
+    receipts("rerun --twice");
+    receipts("accept");
+    expect(readTree(path.join(project, "accepted"))).toEqual(
+      readTree(fixturePath("e06da01/receipts/project/accepted")),
+    );
+    expect(readFileSync(path.join(project, "README.md"), "utf8")).toBe(
+      fixtureText("e06da01/receipts/project/README.md"),
+    );
+  });
+
+  test.each([
+    ["a file that matches its glob", "data/2027.csv", "city,amount\nWest,10\n", "2519.75"],
+    ["a file that was absent", "skip.txt", "South\n", "1709.75"],
+  ])("notices %s, and accept carries it through the pipeline", (_, name, text, total) => {
+    const { project, receipts } = openProject();
+    writeFileSync(path.join(project, name), text);
+    receipts("rerun", 1);
+    receipts("accept");
+    const files = readTree(project);
+    expect(files["accepted/sales/total/total.json"]).toContain(total);
+    expect(files["README.md"]).toContain(`-->${total}<`);
+  });
+
+  test("replaces its published copy, without the withheld input or its digest", () => {
+    const { project, published, receipts } = openProject();
+    receipts("publish ../published");
+    receipts("audit ../published");
+    const withheld = readFileSync(path.join(project, "bonuses.csv"), "utf8");
+    const digest = createHash("sha256").update(withheld).digest("hex");
+    const files = readTree(published);
+    expect(files["execution.json"]).not.toBe(
+      fixtureText("e06da01/receipts/published/execution.json"),
+    );
+    const leaks = Object.entries(files).filter(
+      ([, text]) => text.includes(withheld) || text.includes(digest),
+    );
+    expect(leaks.map(([name]) => name)).toEqual([]);
+  });
+});
+
+describe("a published copy of e06da01", () => {
+  test("passes the audit until one byte changes", () => {
+    const { published, receipts } = openProject();
+    receipts("audit ../published");
+    const file = "artifacts/sales/total/total.json";
+    const text = readFileSync(path.join(published, file), "utf8");
+    writeFileSync(path.join(published, file), text.replace("2509", "2508"));
+    expect(receipts("audit ../published", 1)).toContain(file);
+  });
+
+  test("exits with code 2 from audit --rerun, because one run has a withheld input", () => {
+    const report = openProject().receipts("audit ../published --rerun --format json", 2);
+    const problems = JSON.stringify(JSON.parse(report).problems);
+    expect([...new Set(problems.match(/\b(?:sales|staff)\/\w+/g))]).toEqual(["staff/bonus"]);
+  });
+});

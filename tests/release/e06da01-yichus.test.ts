@@ -1,0 +1,108 @@
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import path from "node:path";
+import { describe, expect, onTestFinished, test } from "vitest";
+import { copyOfFixture, fixtureDump, fixtureText } from "./fixture-files.ts";
+import { installedPackages } from "./installed-packages.ts";
+import { startPostgres } from "./support.ts";
+
+const { run } = installedPackages("yichus");
+
+/** Copies a fixture. Returns functions that run yichus in the copy and read its files. */
+function openFixture(name: string) {
+  const directory = copyOfFixture(`e06da01/yichus/${name}`);
+  const pathOf = (file: string) => path.join(directory, file);
+  return {
+    pathOf,
+    readText: (file: string) => readFileSync(pathOf(file), "utf8"),
+    yichus: (line: string) => run("yichus", line.split(" "), directory),
+  };
+}
+
+describe("a batch that e06da01 committed", () => {
+  test("is not applied again, keeps its ids reserved, and lets a new operation commit", async () => {
+    const { url, psql, stop } = await startPostgres();
+    onTestFinished(stop);
+    psql(fixtureDump("e06da01/yichus/database/accounts.sql"));
+    const { yichus } = openFixture("database");
+    const table = "--table accounts --key-column account --balance-column balance --scale 2";
+    const admit = (batch: string) =>
+      yichus(`admit rules.json --batch ${batch} --database ${url} ${table} --format json`);
+    const readBalances = () =>
+      psql("select account, balance from accounts").trim().split("\n").sort();
+    const stored = ["ann|49.75", "bo|210.25", "cy|12.00", "花子|0.50"];
+
+    const repeated = admit("batch-1.csv");
+    expect(repeated.status, repeated.stderr).toBe(0);
+    expect(JSON.parse(repeated.stdout).database.alreadyApplied).toEqual(["rent", "お礼", "top-up"]);
+    expect(readBalances()).toEqual(stored);
+
+    expect(admit("conflict.csv")).toMatchObject({
+      status: 2,
+      stderr: expect.stringContaining("rent"),
+    });
+    expect(readBalances()).toEqual(stored);
+
+    const next = admit("batch-2.json");
+    expect(next.status, next.stderr).toBe(0);
+    expect(JSON.parse(next.stdout).database.alreadyApplied).toEqual(["rent"]);
+    expect(readBalances()).toEqual(["ann|49.75", "bo|190.15", "cy|32.10", "花子|0.50"]);
+  });
+
+  test("has a result that verifies and explains the same shortfall", () => {
+    const { yichus } = openFixture("database");
+    expect(yichus("verify-certificate result-1.json").status).toBe(0);
+    const explained = yichus("explain result-1.json gift");
+    expect(explained).toMatchObject({ status: 0, stdout: expect.stringContaining("30.25") });
+  });
+});
+
+describe("a queue of e06da01", () => {
+  const admit =
+    "admit rules.json --next-state state-3.csv --carry queue.json --key-column account --balance-column available --scale 2";
+
+  test("is carried into the next batch with the same state and queue", () => {
+    const { yichus, readText } = openFixture("carry");
+    const { status, stderr } = yichus(`${admit} --batch batch-3.csv --state state-2.csv`);
+    expect(status, stderr).toBe(0);
+    expect(readText("state-3.csv")).toBe(readText("expected-state-3.csv"));
+    // A rewritten queue may have a newer schema.
+    const { schema: _schema, ...queue } = JSON.parse(readText("expected-queue-3.json"));
+    expect(JSON.parse(readText("queue.json"))).toMatchObject(queue);
+  });
+
+  test.each([
+    ["an id that was admitted before", "--batch repeated.csv --state state-2.csv", "rent"],
+    ["a stale state", "--batch batch-3.csv --state state-1.csv", "state-1.csv"],
+  ])("refuses %s with exit code 2, and writes nothing", (_, flags, named) => {
+    const { yichus, readText, pathOf } = openFixture("carry");
+    const refusal = { status: 2, stderr: expect.stringContaining(named) };
+    expect(yichus(`${admit} ${flags}`)).toMatchObject(refusal);
+    expect(readText("queue.json")).toBe(fixtureText("e06da01/yichus/carry/queue.json"));
+    expect(existsSync(pathOf("state-3.csv"))).toBe(false);
+  });
+});
+
+test.each([
+  {
+    name: "overlap",
+    race: "book-seat.sql",
+    level: { orders: "2", broken: "0", overlap: { orders: "6", broken: "4" } },
+    count: "4",
+  },
+  {
+    name: "application",
+    // Without the flag, the race needs a machine on which bubblewrap works.
+    race: "shop.json --no-sandbox",
+    level: { orders: "104", broken: "96" },
+    count: "96",
+  },
+])("the $name race result of e06da01 passes --expect until a count is changed", (stored) => {
+  const { yichus, readText, pathOf } = openFixture(stored.name);
+  const race = `race ${stored.race} --expect result.json --format json`;
+  const { status, stdout, stderr } = yichus(race);
+  expect(status, stderr).toBe(0);
+  expect(JSON.parse(stdout).levels).toMatchObject([stored.level]);
+  const changed = readText("result.json").replace(`"broken": "${stored.count}"`, '"broken": "3"');
+  writeFileSync(pathOf("result.json"), changed);
+  expect(yichus(race).status).toBe(1);
+});
