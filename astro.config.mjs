@@ -3,6 +3,7 @@ import mdx from "@astrojs/mdx";
 import sitemap from "@astrojs/sitemap";
 import { defineConfig, passthroughImageService } from "astro/config";
 import remarkCjkFriendly from "remark-cjk-friendly";
+import { thirdPartyNotices } from "./scripts/pages/third-party-notices.ts";
 import { contentSecurityPolicy } from "./site/build/content-security-policy.ts";
 import { databaseFiles } from "./site/build/database/database-files.ts";
 import { feeds } from "./site/build/feeds.ts";
@@ -50,6 +51,7 @@ export default defineConfig({
     searchIndex(),
     socialCards(),
     databaseFiles({ events: "content/demos/ledger/kyoto/events.json" }),
+    thirdPartyNotices(),
     contentSecurityPolicy(),
   ],
   markdown: {

@@ -1,36 +1,49 @@
 import { readdirSync, readFileSync } from "node:fs";
+import path from "node:path";
 import * as z from "zod";
 import { inRoot } from "../paths.ts";
 
 const manifestSchema = z.object({
+  name: z.string(),
   version: z.string(),
-  license: z.string(),
+  license: z.string().optional(),
   author: z.union([z.string(), z.object({ name: z.string() })]).optional(),
 });
 
 /**
- * Returns the licences of the packages whose files went into a bundle. Throws on a package without a licence,
- * which must not be passed on.
+ * Returns the licences of the packages whose files went into a bundle, sorted by name and version. `inputs` are
+ * absolute or relative to the repository. Throws on a package without a licence, which must not be passed on.
  */
 export function thirdPartyNotice(inputs: readonly string[]): string {
-  const packages = inputs.flatMap((file) => {
-    const found = /^node_modules\/((?:@[^/]+\/)?[^/]+)\//.exec(file)?.[1];
-    return found === undefined ? [] : [found];
-  });
-  return [...new Set(packages)].sort().map(noticeOf).join("\n");
+  const directories = new Set(inputs.flatMap((file) => findPackageDirectory(file) ?? []));
+  // One version of a package may be installed in several places.
+  return [...new Set([...directories].map(readNotice))].sort().join("\n");
 }
 
-function noticeOf(name: string): string {
-  const folder = inRoot("node_modules", ...name.split("/"));
-  const { version, license, author } = manifestSchema.parse(
-    JSON.parse(readFileSync(`${folder}/package.json`, "utf8")),
+/** Returns the innermost package that contains a file, since npm nests packages whose versions conflict. */
+function findPackageDirectory(file: string): string | undefined {
+  const found = /^(?:.*\/)?node_modules\/(?:@[^/]+\/)?[^/]+(?=\/)/.exec(file)?.[0];
+  return found === undefined ? undefined : path.resolve(inRoot(), found);
+}
+
+function readNotice(directory: string): string {
+  const readText = (file: string) => readFileSync(path.join(directory, file), "utf8");
+  const { name, version, license, author } = manifestSchema.parse(
+    JSON.parse(readText("package.json")),
   );
-  const file = readdirSync(folder).find((it) => /^licen[cs]e/i.test(it));
-  const text =
-    file === undefined
-      ? `Its package.json names the licence: ${license}. Author: ${nameOf(author)}.`
-      : readFileSync(`${folder}/${file}`, "utf8").trim();
-  return `${name} ${version}\n\n${text}\n`;
+  const files = readdirSync(directory).sort();
+  const readMatching = (pattern: RegExp) =>
+    files.filter((file) => pattern.test(file)).map((file) => readText(file).trim());
+  const licences = readMatching(/^(?:licen[cs]e|copying)/i);
+  if (licences.length === 0) {
+    if (license === undefined) {
+      throw new Error(`${directory}: ${name} has no licence, so it cannot be distributed.`);
+    }
+    licences.push(`Its package.json names the licence: ${license}. Author: ${nameOf(author)}.`);
+  }
+  // The Apache License requires that a NOTICE file is passed on too.
+  const notices = readMatching(/^notice(?:\.(?:md|txt))?$/i);
+  return `${[`${name} ${version}`, ...licences, ...notices].join("\n\n")}\n`;
 }
 
 function nameOf(author: z.output<typeof manifestSchema>["author"]): string {

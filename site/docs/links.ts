@@ -38,7 +38,7 @@ function addressOf(
 ): string | undefined {
   const path = pathOfFile(file);
   if (path !== undefined) return page(path);
-  if (file.startsWith("schemas/")) return published(file);
+  if (file.startsWith("schemas/") || file === "THIRD-PARTY.txt") return published(file);
   return repository === undefined ? undefined : fileUrl(repository, file);
 }
 

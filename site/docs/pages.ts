@@ -33,6 +33,12 @@ export type DocsPage = {
   readonly isGenerated: boolean;
 };
 
+const thirdPartySection = `## Third-party software
+
+This site also distributes libraries, fonts and PostgreSQL under their own licenses. Their notices are in
+[THIRD-PARTY.txt](THIRD-PARTY.txt).
+`;
+
 const outline = remembered(outlineOf);
 const render = remembered(renderMarkdown);
 const cache = new Map<Language, readonly DocsPage[]>();
@@ -114,7 +120,10 @@ function writtenPage(original: string, language: Language): DocsPage {
   const translated = translation === original ? undefined : repositoryText(translation);
   if (translated !== undefined) return { ...pageOf(translation, translated), language };
   const text = repositoryText(original) ?? "";
-  return pageOf(original, original === "LICENSE" ? `# License\n\n${text}` : text);
+  return pageOf(
+    original,
+    original === "LICENSE" ? `# License\n\n${text}\n${thirdPartySection}` : text,
+  );
 }
 
 function pageOf(file: string, text: string): DocsPage {

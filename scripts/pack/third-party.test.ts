@@ -1,0 +1,45 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import path from "node:path";
+import { expect, onTestFinished, test } from "vitest";
+import { thirdPartyNotice } from "./third-party.ts";
+
+/** Installs packages, given as their files by directory. Returns one source file of each. */
+function installPackages(packages: Record<string, Record<string, string>>): readonly string[] {
+  const project = mkdtempSync(path.join(tmpdir(), "third-party-"));
+  onTestFinished(() => rmSync(project, { recursive: true }));
+  return Object.entries(packages).map(([name, files]) => {
+    const directory = path.join(project, "node_modules", name);
+    mkdirSync(directory, { recursive: true });
+    for (const [file, text] of Object.entries(files))
+      writeFileSync(path.join(directory, file), text);
+    return path.join(directory, "lib", "index.js");
+  });
+}
+
+const licensed = (name: string, version: string) => ({
+  "package.json": JSON.stringify({ name, version, license: "MIT" }),
+  LICENSE: `Licence of ${name} ${version}`,
+});
+
+test("each version of a nested package gets one notice, whatever the order of the inputs", () => {
+  const inputs = installPackages({
+    inner: licensed("inner", "2.0.0"),
+    "@scope/outer": { ...licensed("@scope/outer", "1.0.0"), NOTICE: "Attribution" },
+    "@scope/outer/node_modules/inner": licensed("inner", "1.0.0"),
+    "other/node_modules/inner": licensed("inner", "1.0.0"),
+  });
+  const expected = [
+    "@scope/outer 1.0.0\n\nLicence of @scope/outer 1.0.0\n\nAttribution\n",
+    "inner 1.0.0\n\nLicence of inner 1.0.0\n",
+    "inner 2.0.0\n\nLicence of inner 2.0.0\n",
+  ].join("\n");
+  expect(thirdPartyNotice([...inputs, "solver/index.ts"])).toBe(expected);
+  expect(thirdPartyNotice(inputs.toReversed())).toBe(expected);
+});
+
+test("a package without a licence is refused by name", () => {
+  const manifest = JSON.stringify({ name: "bare", version: "1.0.0" });
+  const inputs = installPackages({ bare: { "package.json": manifest } });
+  expect(() => thirdPartyNotice(inputs)).toThrow("bare has no licence");
+});

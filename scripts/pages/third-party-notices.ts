@@ -1,0 +1,59 @@
+import { readFile, writeFile } from "node:fs/promises";
+import type { AstroIntegration } from "astro";
+import type { Plugin } from "vite";
+import { siteFonts } from "../fonts.ts";
+import { thirdPartyNotice } from "../pack/third-party.ts";
+import { inRoot } from "../paths.ts";
+
+const introduction = `Third-party licences
+
+This site's scripts, fonts and in-browser database contain the following works. Each package in programs/ has a
+THIRD-PARTY.txt of its own.
+`;
+
+/** The bundlers add helper code of their own, as modules that have no file. */
+const helperModule = /^\0(vite|rolldown)\//;
+
+/**
+ * Publishes THIRD-PARTY.txt, with the licences of the packages in the bundles for pages and workers, of the fonts,
+ * and of PostgreSQL.
+ */
+export function thirdPartyNotices(): AstroIntegration {
+  const bundled = new Set<string>();
+  const recordModules = (): Plugin => ({
+    name: "record-bundled-modules",
+    generateBundle(_, bundle) {
+      const chunks = Object.values(bundle).filter((output) => output.type === "chunk");
+      for (const id of chunks.flatMap(({ moduleIds }) => moduleIds)) {
+        const bundler = helperModule.exec(id)?.[1];
+        bundled.add(bundler ? `node_modules/${bundler}/package.json` : id.replace(/^\0/, ""));
+      }
+    },
+  });
+  return {
+    name: "third-party-notices",
+    hooks: {
+      "astro:config:setup": ({ updateConfig }) => {
+        // The code that renders the pages is not published.
+        const forPages: Plugin = {
+          ...recordModules(),
+          applyToEnvironment: ({ name }) => name === "client",
+        };
+        updateConfig({
+          vite: { plugins: [forPages], worker: { plugins: () => [recordModules()] } },
+        });
+      },
+      "astro:build:done": async ({ dir }) => {
+        const fonts = siteFonts.map(({ from }) => `node_modules/${from}`);
+        // PGlite's package has no copy of the licence of the PostgreSQL that it contains.
+        const postgres = await readFile(inRoot("scripts/pages/postgresql.LICENSE.txt"), "utf8");
+        const parts = [
+          introduction,
+          thirdPartyNotice([...bundled, ...fonts]),
+          `PostgreSQL, as part of @electric-sql/pglite\n\n${postgres}`,
+        ];
+        await writeFile(new URL("THIRD-PARTY.txt", dir), parts.join("\n"));
+      },
+    },
+  };
+}
