@@ -11,6 +11,7 @@ import { findBrowser, firefox, requireChromium } from "./browser.ts";
 import { inRoot } from "./paths.ts";
 import { cloneProblem } from "./require-git.ts";
 import { findOrInstallPostgres } from "./servers/install-postgres.ts";
+import { testEnvironment } from "./test-environment.ts";
 import { installTestPrograms } from "./test-programs.ts";
 import { bubblewrapHint, forbidsSkips, type Report, reportSchema, tally } from "./test-report.ts";
 
@@ -21,16 +22,7 @@ import { bubblewrapHint, forbidsSkips, type Report, reportSchema, tally } from "
 const out = "build/site";
 const vitest = "node_modules/vitest/vitest.mjs";
 
-const environment = {
-  RECEIPTS_BASE: "/receipts/",
-  RECEIPTS_DIST: out,
-  RECEIPTS_REPOSITORY: "https://git.example/receipts",
-  TZ: "UTC",
-  // Hundreds of processes load the same modules: each is compiled once.
-  NODE_COMPILE_CACHE: inRoot("build", "compile-cache"),
-  // esbuild and the type checker are written in Go, and end before their garbage matters.
-  GOGC: "400",
-};
+const environment = { ...testEnvironment, RECEIPTS_DIST: out };
 
 type Ended = { readonly status: number; readonly output: string };
 

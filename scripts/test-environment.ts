@@ -1,0 +1,12 @@
+import { inRoot } from "./paths.ts";
+
+/** The variables that `npm test` and `npm run test:unit` give to the processes that they start. */
+export const testEnvironment = {
+  RECEIPTS_BASE: "/receipts/",
+  RECEIPTS_REPOSITORY: "https://git.example/receipts",
+  TZ: "UTC",
+  // Hundreds of processes load the same modules: each is compiled once.
+  NODE_COMPILE_CACHE: inRoot("build", "compile-cache"),
+  // esbuild and the type checker are written in Go, and end before their garbage matters.
+  GOGC: "400",
+};

@@ -1,0 +1,35 @@
+import { spawnSync } from "node:child_process";
+import { readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { inRoot } from "./paths.ts";
+import { listTestFiles, needsBuiltSite } from "./test-files.ts";
+
+function runUnitTests(args: readonly string[], directory = ".") {
+  const env = { ...process.env, NO_COLOR: "1", INIT_CWD: inRoot(directory) };
+  const script = inRoot("scripts", "test-unit.ts");
+  return spawnSync(process.execPath, [script, ...args], { encoding: "utf8", env });
+}
+
+test("a path that also matches site tests runs the others, and counts those left out", () => {
+  // This matches site/docs/docs.test.ts and tests/site/docs.test.ts.
+  const { status, stdout, stderr } = runUnitTests(["site/docs"], "lib");
+  expect(status, stdout + stderr).toBe(0);
+  expect(stdout).toMatch(/Test Files +1 passed \(1\)/);
+  expect(stdout).toContain("need the built site: 1.");
+});
+
+test.each([
+  ["tests/site/pages.test.ts", ".", "Run `npm test -- tests/site/pages.test.ts`"],
+  ["./site", "tests", "Run `npm test -- tests/site`"],
+  ["no/such/test", ".", 'no test file has "no/such/test"'],
+])("%s in %s is refused with exit code 2, even beside a valid path", (given, directory, text) => {
+  const refusal = { status: 2, stdout: "", stderr: expect.stringContaining(text) };
+  expect(runUnitTests(["lib/disk", given], directory)).toMatchObject(refusal);
+});
+
+test("every test that imports a reader of the built site is listed as needing it", () => {
+  const reader = /^import \{[^}]*\b(?:built(?:Bytes|Files|Pages)|lastingPages|openedSite|dist)\b/m;
+  const readers = listTestFiles().filter((file) => reader.test(readFileSync(inRoot(file), "utf8")));
+  expect(readers).not.toEqual([]);
+  expect(readers.filter((file) => !needsBuiltSite(file))).toEqual([]);
+});

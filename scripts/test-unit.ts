@@ -1,0 +1,89 @@
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { existsSync } from "node:fs";
+import path from "node:path";
+import { complain, say } from "@receipts/command-line/terminal.ts";
+import { endAfterUs } from "@receipts/disk/cleanup-on-exit.ts";
+import { readArguments } from "./arguments.ts";
+import { chromium, findBrowser } from "./browser.ts";
+import { inRoot } from "./paths.ts";
+import { findOrInstallPostgres } from "./servers/install-postgres.ts";
+import { testEnvironment } from "./test-environment.ts";
+import { listTestFiles, needsBuiltSite } from "./test-files.ts";
+
+const usage = `npm run test:unit [PATH...] [-- -t PATTERN]
+
+Runs tests without building the site: the files whose path contains a PATH, or else all files except the
+nightly ones. Tests that need the built site are left out; npm test runs those.
+
+PostgreSQL is installed if the machine has none. Other programs that tests use are installed only by npm test.
+
+  -t, --title PATTERN  run only the tests whose title matches this regular expression
+
+Exit codes: 0 passed; 1 a test failed; 2 a PATH selects no test that runs without the site.`;
+
+const { values, positionals } = readArguments("test:unit", {
+  allowPositionals: true,
+  options: {
+    title: { type: "string", short: "t" },
+    help: { type: "boolean", short: "h", default: false },
+  },
+});
+
+if (values.help) say(usage);
+else process.exitCode = await runUnitTests(positionals, values.title);
+
+async function runUnitTests(paths: readonly string[], title: string | undefined): Promise<number> {
+  const files = listTestFiles();
+  const selected = new Set(paths.length === 0 ? files : []);
+  for (const given of paths) {
+    const filter = toFilter(given);
+    const matches = files.filter((file) => file.includes(filter));
+    if (matches.every(needsBuiltSite)) {
+      complain(
+        matches.length === 0
+          ? `test:unit: no test file has "${given}" in its path.`
+          : `test:unit: the tests in ${given} need the built site. Run \`npm test -- ${filter}\`.`,
+      );
+      return 2;
+    }
+    for (const file of matches) selected.add(file);
+  }
+  const runnable = [...selected].filter((file) => !needsBuiltSite(file));
+  const status = await runVitest(
+    // Vitest matches a relative path against the middle of other paths too.
+    [...runnable.map((file) => inRoot(file)), ...(title === undefined ? [] : ["-t", title])],
+    paths.length === 0 && process.env["TEST_ALL"] === undefined,
+  );
+  const omitted = selected.size - runnable.length;
+  if (omitted > 0) say(`Test files left out because they need the built site: ${omitted}.`);
+  return status;
+}
+
+/** Makes an existing path relative to the repository. Any other text is a part of a path, and stays as it is. */
+function toFilter(given: string): string {
+  // npm starts scripts in the repository's root, and names the caller's directory in INIT_CWD.
+  const file = path.resolve(process.env["INIT_CWD"] ?? ".", given);
+  return existsSync(file) ? path.relative(inRoot(), file).replaceAll(path.sep, "/") : given;
+}
+
+async function runVitest(args: readonly string[], withoutNightly: boolean): Promise<number> {
+  const postgres = await findOrInstallPostgres();
+  // Tests also start programs outside the checkout, where its cache is not searched.
+  if (postgres) process.env["PATH"] += `${path.delimiter}${path.dirname(postgres.postgres)}`;
+  const child = spawn(process.execPath, ["node_modules/vitest/vitest.mjs", "run", ...args], {
+    cwd: inRoot(),
+    stdio: "inherit",
+    env: {
+      ...process.env,
+      ...testEnvironment,
+      // A test that reads the site by mistake must not pass against an earlier build.
+      RECEIPTS_DIST: "build/site-is-not-built",
+      CHROME_PATH: findBrowser(chromium),
+      TEST_WITHOUT_NIGHTLY: withoutNightly ? "1" : "",
+    },
+  });
+  endAfterUs(child, "TERM");
+  const [code] = await once(child, "close");
+  return code ?? 1;
+}
