@@ -3,16 +3,15 @@ import { dev } from "astro";
 import { inRoot, manifestPath } from "receipts/project.ts";
 import type { Judged } from "receipts/runs/index.ts";
 import {
-  explanation,
-  progressLine,
   readersOf,
   readManifest,
-  rerunEdited,
+  showAcceptedResults,
   staleRuns,
   watchFiles,
 } from "receipts/runs/index.ts";
 import { readArguments } from "./arguments.ts";
 import { livePages } from "./developing/live-pages.ts";
+import { openRunQueue } from "./developing/run-queue.ts";
 import { provided } from "./programs/provided.ts";
 
 const usage = `npm run dev [-- --port PORT]
@@ -20,6 +19,9 @@ const usage = `npm run dev [-- --port PORT]
 Starts the development server. When an input of a run changes, the run is executed again and the pages
 show the new result, with the verdict \`edited\` until you accept it. If a run fails, the error appears in
 the terminal and on the page, which keeps its last good result.
+
+Runs without a current result are executed in the background. Until then, pages show their accepted results
+as not run. Only a run that has no accepted result for its current inputs is executed before the server starts.
 
 A change in solver/ or ledger/ takes effect the next time a run is executed.`;
 
@@ -35,22 +37,14 @@ else await develop(Number(values.port));
 
 async function develop(port: number): Promise<void> {
   const pages = livePages();
-  const rerun = async (ids: ReadonlySet<string>) => {
-    const failed: Judged[] = [];
-    await rerunEdited(ids, provided, (judged) => {
-      say(progressLine(judged));
-      if (judged.verdict !== "good") say(`\n${explanation(judged)}\n`);
-      if (judged.verdict === "fail") failed.push(judged);
-    });
-    pages.reload();
-    for (const each of failed) pages.showFault(explanation(each));
-  };
-
+  const queue = openRunQueue(pages);
   const { manifest } = await readManifest();
   const stale = await staleRuns(manifest, provided);
-  if (stale.size > 0) {
-    say(`Executing ${stale.size} of ${manifest.runs.length} runs first.`);
-    await rerun(stale);
+  const deferred = await showAcceptedResults(stale);
+  const required = new Set([...stale].filter((id) => !deferred.has(id)));
+  if (required.size > 0) {
+    say(`Executing ${required.size} of ${manifest.runs.length} runs first.`);
+    await queue.runNow(required);
   }
   process.env["ASTRO_TELEMETRY_DISABLED"] = "1";
   const server = await dev({
@@ -59,8 +53,14 @@ async function develop(port: number): Promise<void> {
     server: { port, host: "127.0.0.1" },
     vite: { plugins: [pages.plugin] },
   });
-  say(`Serving the site at http://127.0.0.1:${server.address.port}${pages.base()}`);
+  const address = `http://127.0.0.1:${server.address.port}${pages.base()}`;
+  say(`Serving the site at ${address}`);
 
+  const reportError = (problem: unknown) => {
+    const message = problem instanceof Error ? problem.message : String(problem);
+    complain(message);
+    pages.showFault(message);
+  };
   let rows = new Map(manifest.runs.map((run) => [run.id, run]));
   await watchFiles(
     async () => [manifestPath, ...(await readManifest()).manifest.runs.flatMap(namesOf)],
@@ -71,14 +71,21 @@ async function develop(port: number): Promise<void> {
           (run) => JSON.stringify(run) !== JSON.stringify(rows.get(run.id)),
         );
         rows = new Map(runs.map((run) => [run.id, run]));
-        await rerun(new Set([...readersOf(changed, runs), ...edited.map(({ id }) => id)]));
+        await queue.runNow(new Set([...readersOf(changed, runs), ...edited.map(({ id }) => id)]));
       } catch (problem) {
-        const message = problem instanceof Error ? problem.message : String(problem);
-        complain(message);
-        pages.showFault(message);
+        reportError(problem);
       }
     },
   );
+  if (deferred.size === 0) return;
+  say(
+    `Executing ${deferred.size} of ${manifest.runs.length} runs in the background. Until then, pages show their accepted results as not run.`,
+  );
+  // The first page compiles the components, which would take longer beside the runs.
+  await fetch(`${address}en/`).then((response) => response.arrayBuffer(), reportError);
+  await queue
+    .runInBackground(deferred)
+    .then(() => say("The background runs have finished."), reportError);
 }
 
 function namesOf({ materials }: Judged["row"]): readonly string[] {

@@ -2,7 +2,12 @@
 
 // Executing runs and comparing their outputs.
 
-export { readersOf, rerunEdited, staleRuns } from "../developing/rerun-edited.ts";
+export {
+  readersOf,
+  rerunEdited,
+  showAcceptedResults,
+  staleRuns,
+} from "../developing/rerun-edited.ts";
 export { watchFiles } from "../developing/watch-files.ts";
 export { acceptedOutputs, filesOf, type Outputs } from "./accepted.ts";
 export { type Judged, judge, rowOf } from "./compare.ts";

@@ -299,7 +299,7 @@ export async function rerunOne(
 }
 
 /** Judges a run that cannot be executed here, and returns its accepted outputs to show. */
-async function withoutIt(
+export async function withoutIt(
   run: Run,
   reason: string,
   { pipeline, text }: { readonly pipeline: Pipeline; readonly text: string },

@@ -12,6 +12,7 @@ import type { DatabaseFile, DatabaseFiles } from "../../islands/database/files.t
 import { cached } from "../cache.ts";
 
 const moduleName = "receipts:database-files";
+const eventsModuleName = "receipts:ledger-events";
 const programOf = (name: string) => fileURLToPath(new URL(`../../../${name}`, import.meta.url));
 const emptyCluster = programOf("scripts/programs/print-empty-cluster.ts");
 const standStill = programOf("scripts/programs/stand-still.ts");
@@ -23,21 +24,30 @@ const enginePackage = path.resolve("node_modules/@electric-sql/pglite");
  * the ledger that these events make, each gzipped, since few hosts compress such files, under names with the
  * digest of what is inside. `receipts:database-files` says where they are and how large. The engine's own
  * references to its files are taken out of the bundles, so that nothing is published twice.
+ *
+ * Making the clusters is slow, so the development server waits until a browser asks for them. Pages import only
+ * `receipts:ledger-events`, which does not need them.
  */
 export function databaseFiles({ events }: { readonly events: string }): AstroIntegration {
-  let made: Made | undefined;
+  let made: Promise<Made> | undefined;
   return {
     name: "database-files",
     hooks: {
       "astro:config:setup": async ({ command, config, addWatchFile, updateConfig }) => {
         if (command !== "build" && command !== "dev") return;
         addWatchFile(path.resolve(events));
-        made = await make(events, `${config.base.replace(/\/*$/, "/")}database/`);
-        const { files, contents } = made;
+        const address = `${config.base.replace(/\/*$/, "/")}database/`;
+        made = undefined;
+        const makeOnce = () => {
+          made ??= make(events, address);
+          return made;
+        };
+        if (command === "build") await makeOnce();
         const plugins = () => [
-          fileList(files, events),
+          fileList(makeOnce),
+          eventsFile(events),
           withoutOwnFiles(),
-          servedFrom(contents, config.base),
+          servedFrom(makeOnce, address),
         ];
         updateConfig({
           vite: {
@@ -51,7 +61,8 @@ export function databaseFiles({ events }: { readonly events: string }): AstroInt
         if (made === undefined) return;
         const folder = path.join(fileURLToPath(dir), "database");
         await mkdir(folder, { recursive: true });
-        for (const [name, bytes] of made.contents) await writeFile(path.join(folder, name), bytes);
+        for (const [name, bytes] of (await made).contents)
+          await writeFile(path.join(folder, name), bytes);
       },
     },
   };
@@ -108,17 +119,26 @@ async function printedBy(program: readonly string[], given: Buffer = Buffer.of()
 }
 
 /** Provides the module `receipts:database-files`. */
-function fileList({ ledger, ...files }: Files, events: string): Plugin {
-  const resolved = `\0${moduleName}`;
+function fileList(makeOnce: () => Promise<Made>): Plugin {
+  return virtualModule(moduleName, async () => {
+    const { ledger, ...files } = (await makeOnce()).files;
+    return `export const databaseFiles = ${JSON.stringify(files)};
+      export const ledgerFiles = { ...databaseFiles, image: ${JSON.stringify(ledger)} };`;
+  });
+}
+
+/** Provides the module `receipts:ledger-events`. */
+function eventsFile(events: string): Plugin {
+  const code = `export const ledgerEvents = ${JSON.stringify(events)};`;
+  return virtualModule(eventsModuleName, () => code);
+}
+
+function virtualModule(name: string, generate: () => string | Promise<string>): Plugin {
+  const resolved = `\0${name}`;
   return {
-    name: moduleName,
-    resolveId: (id) => (id === moduleName ? resolved : undefined),
-    load: (id) =>
-      id === resolved
-        ? `export const databaseFiles = ${JSON.stringify(files)};
-           export const ledgerFiles = { ...databaseFiles, image: ${JSON.stringify(ledger)} };
-           export const ledgerEvents = ${JSON.stringify(events)};`
-        : undefined,
+    name,
+    resolveId: (id) => (id === name ? resolved : undefined),
+    load: (id) => (id === resolved ? generate() : undefined),
   };
 }
 
@@ -135,16 +155,17 @@ function withoutOwnFiles(): Plugin {
 }
 
 /** Serves the files during `astro dev`. */
-function servedFrom(contents: Contents, base: string): Plugin {
-  const start = `${base.replace(/\/*$/, "/")}database/`;
+function servedFrom(makeOnce: () => Promise<Made>, address: string): Plugin {
   return {
     name: "database-files-in-dev",
     configureServer: ({ middlewares }) => {
-      middlewares.use((request, response, next) => {
-        const name = request.url?.startsWith(start) ? path.basename(request.url) : undefined;
-        const bytes = name && contents.get(name);
-        if (bytes) response.end(bytes);
-        else next();
+      middlewares.use(({ url }, response, next) => {
+        if (!url?.startsWith(address)) return next();
+        makeOnce().then(({ contents }) => {
+          const bytes = contents.get(path.basename(url));
+          if (bytes) response.end(bytes);
+          else next();
+        }, next);
       });
     },
   };

@@ -1,0 +1,62 @@
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import path from "node:path";
+import { expect, onTestFinished, test } from "vitest";
+import { freePort } from "../../scripts/free-port.ts";
+import { copyOfRepository, passedOn } from "../support/copy-of-repository.ts";
+
+test("a first npm run dev serves accepted results as not run, and executes an edited run before the rest", async () => {
+  const copy = copyOfRepository("first-dev");
+  const inCopy = (name: string) => path.join(copy.folder, name);
+  // These are links to the caches of this checkout.
+  for (const name of [".astro", ".vite"]) rmSync(inCopy(`node_modules/${name}`), { force: true });
+  const port = await freePort();
+  const server = spawn(process.execPath, ["scripts/dev.ts", "--port", String(port)], {
+    cwd: copy.folder,
+    env: passedOn(),
+  });
+  const closed = once(server, "close");
+  onTestFinished(async () => {
+    server.kill();
+    await closed;
+    copy.remove();
+  });
+  let output = "";
+  for (const stream of [server.stdout, server.stderr]) {
+    stream.on("data", (chunk) => {
+      output += chunk;
+    });
+  }
+  const fetchPage = async (page: string) =>
+    (await fetch(`http://127.0.0.1:${port}/en/${page}`)).text();
+  const readVerdicts = (): ReadonlyMap<string, string> => {
+    const { runs } = JSON.parse(readFileSync(inCopy("artifacts/rerun.json"), "utf8"));
+    return new Map(runs.map(({ id, verdict }: Record<string, string>) => [id, verdict]));
+  };
+  /** Lists the runs that the cache records as executed. */
+  const listExecuted = () => {
+    const cache = inCopy("artifacts/reuse.json");
+    return existsSync(cache) ? Object.keys(JSON.parse(readFileSync(cache, "utf8")).runs) : [];
+  };
+
+  await expect.poll(() => output).toContain("Serving the site");
+  expect(output.slice(0, output.indexOf("Serving"))).not.toContain("Executing");
+  const [, reproduced] = /(\d+) reproduced, \d+ not run/.exec(await fetchPage("")) ?? [];
+  expect(Number(reproduced)).toBeLessThanOrEqual(listExecuted().length);
+
+  // Each result is saved when its run ends, and the runs that are still waiting stay "not run".
+  await expect.poll(() => [...readVerdicts().values()]).toContain("good");
+  const batch = inCopy("content/demos/admission/batch-sample.json");
+  writeFileSync(batch, `${readFileSync(batch, "utf8")}\n`);
+  await expect.poll(() => readVerdicts().get("admission/escrow")).toBe("edited");
+  const waiting = [...readVerdicts()].filter(([, verdict]) => verdict === "unavailable");
+  const [lastId] = waiting.at(-1) ?? [];
+  expect(listExecuted()).not.toContain(lastId);
+  expect(await fetchPage(`runs/${lastId}/`)).toContain("This run was not executed");
+
+  // The background runs continue after the edit.
+  const countGood = () => [...readVerdicts().values()].filter((it) => it === "good").length;
+  const before = countGood();
+  await expect.poll(countGood).toBeGreaterThan(before);
+});
