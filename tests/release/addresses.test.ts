@@ -11,7 +11,8 @@ test.each(["daabe73", "ebc0129", "e06da01"])(
   (commit) => {
     const released = fixtureLines(`routes-${commit}.txt`).flatMap((name) => [
       name,
-      name.replace(/^(cards\/)?en\//, "$1ja/"),
+      // A Markdown twin exists in Japanese only if its page is translated.
+      name.endsWith(".md") ? name : name.replace(/^(cards\/)?en\//, "$1ja/"),
     ]);
     const built = new Set(builtFiles());
     // Crawlers read robots.txt only at a host's root.
