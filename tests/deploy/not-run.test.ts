@@ -1,0 +1,63 @@
+import { type ChildProcess, spawn } from "node:child_process";
+import { cpSync, readFileSync, writeFileSync } from "node:fs";
+import path from "node:path";
+import { encodeRerunReport, rerunReportSchema } from "@receipts/formats/engine/rerun-report.ts";
+import { afterAll, beforeAll, expect, test } from "vitest";
+import { freePort } from "../../scripts/free-port.ts";
+import { copyOfRepository, passedOn, root } from "../support/copy-of-repository.ts";
+
+// The pages of a build in which the runs behind the home page and a post's opening figure were not executed.
+
+const notRun = ["race/last-ticket", "race/relay-by-number", "race/shop/last-ticket"];
+const copy = copyOfRepository("not-run");
+let server: ChildProcess | undefined;
+let origin = "";
+let reproduced = 0;
+
+beforeAll(async () => {
+  const artifacts = path.join(copy.folder, "artifacts");
+  cpSync(path.join(root, "artifacts"), artifacts, { recursive: true });
+  const file = path.join(artifacts, "rerun.json");
+  const report = rerunReportSchema.parse(JSON.parse(readFileSync(file, "utf8")));
+  const runs = report.runs.map((run) => ({
+    ...run,
+    verdict: notRun.includes(run.id) ? ("unavailable" as const) : ("good" as const),
+  }));
+  writeFileSync(file, encodeRerunReport({ ...report, runs }));
+  reproduced = runs.length - notRun.length;
+
+  const port = await freePort();
+  origin = `http://127.0.0.1:${port}`;
+  const options = { logLevel: "error", server: { port, host: "127.0.0.1" } };
+  const script = `await (await import("astro")).dev(${JSON.stringify(options)}); process.send("ready");`;
+  const child = spawn(process.execPath, ["--input-type=module", "--eval", script], {
+    cwd: copy.folder,
+    env: { ...passedOn(), ASTRO_TELEMETRY_DISABLED: "1" },
+    stdio: ["ignore", "ignore", "inherit", "ipc"],
+  });
+  server = child;
+  await new Promise((resolve, reject) => child.on("message", resolve).on("exit", reject));
+});
+afterAll(() => {
+  server?.kill();
+  copy.remove();
+});
+
+const pages = ["", "audit/", "runs/race/shop/last-ticket/", "blog/why-the-watermark/"];
+const claims =
+  /when this site was built|was computed at build time|did not reproduce|program (ran|wrote)|Each run started|ビルド時に(PostgreSQL|、|プログラムが)|違う実行があります|置いたフォルダーで実行しました/;
+
+test.for(["en", "ja"].flatMap((language) => pages.map((page) => `${language}/${page}`)))(
+  "/%s counts the runs that were not executed in a neutral colour, and does not say that they ran",
+  async (page) => {
+    const html = await (await fetch(`${origin}/${page}`)).text();
+    const [, mark, summary] = /<a class="tally mark (\w+)"[^>]*>\s*(.*?)\s*<\/a>/s.exec(html) ?? [];
+    expect([mark, summary]).toEqual([
+      "unavailable",
+      page.startsWith("en")
+        ? `${reproduced} reproduced, ${notRun.length} not run`
+        : `一致${reproduced}件、未実行${notRun.length}件`,
+    ]);
+    expect(claims.exec(html)?.[0]).toBeUndefined();
+  },
+);
