@@ -61,7 +61,7 @@ jobs:
           retention-days: 1
 
   # Another system, another processor: what it says of each row is published, whatever it says.
-  # macOS has no bubblewrap, so a run that starts processes is unavailable there.
+  # macOS has no bubblewrap, so the race of the sample application has no sandbox there.
   second:
     needs: check
     continue-on-error: true
