@@ -10,7 +10,7 @@ import {
   encodeBenchmark,
 } from "@receipts/formats/site/benchmark.ts";
 import { commitOf, machine } from "receipts/runs/index.ts";
-import { installations } from "../scripts/servers/postgres.ts";
+import { listInstallations } from "../scripts/servers/postgres.ts";
 import { compare, comparisonText } from "./harness/compare.ts";
 import { measureAll } from "./harness/measure.ts";
 import { onto } from "./harness/onto.ts";
@@ -150,7 +150,7 @@ async function canWrite(file: string): Promise<boolean> {
 }
 
 async function serverVersion(): Promise<string | null> {
-  const [installation] = await installations();
+  const [installation] = await listInstallations();
   return installation?.name ?? null;
 }
 

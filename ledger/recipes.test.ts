@@ -6,7 +6,7 @@ import pg from "pg";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { freePort } from "../scripts/free-port.ts";
 import type { Server } from "../scripts/servers/postgres.ts";
-import { installations, startServer } from "../scripts/servers/postgres.ts";
+import { listInstallations, startServer } from "../scripts/servers/postgres.ts";
 import { evenly } from "./testing/evenly.ts";
 
 // Every recipe is run as it is written.
@@ -20,7 +20,7 @@ const folder = mkdtempSync("build/recipes-");
 let server: Server;
 let url: string;
 beforeAll(async () => {
-  const [installation] = await installations();
+  const [installation] = await listInstallations();
   if (installation === undefined) throw new Error("there is no PostgreSQL here");
   server = await startServer(installation);
   url = server.url();

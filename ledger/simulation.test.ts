@@ -1,6 +1,6 @@
 import pg from "pg";
 import { afterAll, expect, test } from "vitest";
-import { installations, startServer } from "../scripts/servers/postgres.ts";
+import { listInstallations, startServer } from "../scripts/servers/postgres.ts";
 import { migrationSources } from "./migrations/sources.ts";
 import { migrate } from "./store/migrate.ts";
 import { openPglite } from "./store/pglite.ts";
@@ -13,7 +13,7 @@ import { simulate, simulateGroup } from "./testing/simulate.ts";
 
 /** The nightly workflow runs many more, through `npm run simulate`. */
 const SEEDS = 45;
-const [installation] = await installations();
+const [installation] = await listInstallations();
 const server = installation === undefined ? undefined : await startServer(installation);
 afterAll(() => server?.stop());
 

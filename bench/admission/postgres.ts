@@ -1,5 +1,5 @@
 import pg from "pg";
-import { installations, startServer } from "../../scripts/servers/postgres.ts";
+import { listInstallations, startServer } from "../../scripts/servers/postgres.ts";
 import { filesOf } from "../../solver/init/templates.ts";
 import { type Admitter, openAdmitter } from "../../solver/postgres/index.ts";
 import { type FigurePlan, type Found, Missing, type Part, type Sample } from "../harness/part.ts";
@@ -102,7 +102,7 @@ set balance = balance + case when a.account = $1 then -$3::bigint else $3::bigin
 from locked where a.account = locked.account`;
 
 async function measure(workload: Workload, rounds: number): Promise<Found> {
-  const [installation] = await installations();
+  const [installation] = await listInstallations();
   if (installation === undefined) throw new Missing("no-server");
   const durable = { fsync: "on", full_page_writes: "on", min_wal_size: "1GB", max_wal_size: "4GB" };
   const server = await startServer(installation, { settings: durable });

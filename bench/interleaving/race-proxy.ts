@@ -80,7 +80,7 @@ export const raceProxyPart: Part = {
   ],
   async measure(rounds): Promise<Found> {
     if (findInstallation() === undefined) throw new Missing("no-server");
-    const { folder, stop } = await startServer();
+    const { directory: folder, stop } = await startServer();
     try {
       const database = await openRaceDatabase(folder);
       const ticket = checkout(0, 0);

@@ -79,7 +79,7 @@ export const raceSizePart: Part = {
   ],
   async measure(rounds): Promise<Found> {
     if (findInstallation() === undefined) throw new Missing("no-server");
-    const { folder, stop } = await startServer();
+    const { directory: folder, stop } = await startServer();
     try {
       const ten = (next: (read: number) => string, first = false) =>
         raceCalls(folder, { schema: tables(10), ...counting(8, next), first });
@@ -153,7 +153,7 @@ export const isolationTesterPart: Part = {
         throw new Error(`yichus race printed: ${stdout}`);
     };
     const theirs = () =>
-      execFileSync(tester, [`host='${server.folder}' port=5432 user=postgres dbname=postgres`], {
+      execFileSync(tester, [`host='${server.directory}' port=5432 user=postgres dbname=postgres`], {
         input: readFileSync(file("spec")),
         stdio: ["pipe", "ignore", "ignore"],
         env: {},

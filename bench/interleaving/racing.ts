@@ -65,7 +65,7 @@ export const racingPart: Part = {
     const race = (text: string, isEach: boolean) => async () => {
       const parsed = parseRaceFile(text);
       if (!parsed.ok) throw new Error("the benchmark's race can't be read");
-      await raceFile(server.folder, parsed.file, {
+      await raceFile(server.directory, parsed.file, {
         source: { path: "race.sql", sha256: "0".repeat(64) },
         levels: ["read committed"],
         runsMax: 2000,

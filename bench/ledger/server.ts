@@ -2,7 +2,7 @@ import { migrationSources } from "../../ledger/migrations/sources.ts";
 import type { Database } from "../../ledger/store/database.ts";
 import { migrate } from "../../ledger/store/migrate.ts";
 import { openPostgres } from "../../ledger/store/postgres.ts";
-import { installations, startServer } from "../../scripts/servers/postgres.ts";
+import { listInstallations, startServer } from "../../scripts/servers/postgres.ts";
 import { type Found, Missing } from "../harness/part.ts";
 
 export type BenchServer = { readonly ledger: Database; readonly url: string };
@@ -13,7 +13,7 @@ export type BenchServer = { readonly ledger: Database; readonly url: string };
  */
 export async function onServer(
   measure: (server: BenchServer) => Promise<Found>,
-  find: typeof installations = installations,
+  find: typeof listInstallations = listInstallations,
 ): Promise<Found> {
   const [installation] = await find();
   if (installation === undefined) throw new Missing("no-server");

@@ -1,5 +1,5 @@
 import type { Browser } from "playwright-core";
-import { installations, startServer } from "../../scripts/servers/postgres.ts";
+import { listInstallations, startServer } from "../../scripts/servers/postgres.ts";
 import { openBrowser } from "../../tests/site/support/browser.ts";
 import { serveSite } from "../../tests/site/support/static-server.ts";
 import { type Found, Missing, type Part, type Sample } from "../harness/part.ts";
@@ -28,7 +28,7 @@ export const openingPart: Part = {
     },
   ],
   async measure(rounds): Promise<Found> {
-    const [installation] = await installations();
+    const [installation] = await listInstallations();
     if (installation === undefined) throw new Missing("no-server");
     const site = builtSite();
     const browser = await openBrowser().catch(() => {

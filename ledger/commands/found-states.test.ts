@@ -4,7 +4,7 @@ import { join } from "node:path";
 import pg from "pg";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { Server } from "../../scripts/servers/postgres.ts";
-import { installations, startServer } from "../../scripts/servers/postgres.ts";
+import { listInstallations, startServer } from "../../scripts/servers/postgres.ts";
 import { migrate, open, orThrow, verify } from "../index.ts";
 import { migrationSources } from "../migrations/sources.ts";
 import { OLDEST_READ } from "../store/find-ledger.ts";
@@ -37,7 +37,7 @@ const mending = [
 ];
 
 const servers = await Promise.all(
-  (await installations()).map(async (installation) => ({
+  (await listInstallations()).map(async (installation) => ({
     name: installation.name,
     server: await startServer(installation),
   })),

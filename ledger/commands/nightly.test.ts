@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import pg from "pg";
 import { afterAll, expect, test } from "vitest";
-import { installations, startServer } from "../../scripts/servers/postgres.ts";
+import { listInstallations, startServer } from "../../scripts/servers/postgres.ts";
 import { migrationSources } from "../migrations/sources.ts";
 import { migrate } from "../store/migrate.ts";
 import { openPostgres } from "../store/postgres.ts";
@@ -14,7 +14,7 @@ import { openPostgres } from "../store/postgres.ts";
 const [line = ""] =
   /^15 3 \* \* \* .*$/m.exec(readFileSync("docs/evenly/verification.md", "utf8")) ?? [];
 
-const [installation] = await installations();
+const [installation] = await listInstallations();
 if (installation === undefined) throw new Error("this machine has no PostgreSQL");
 const server = await startServer(installation);
 const folder = mkdtempSync(join(tmpdir(), "evenly-nightly-"));
@@ -42,7 +42,7 @@ function night() {
     {
       cwd: folder,
       encoding: "utf8",
-      env: { PATH: `${folder}:/usr/bin:/bin`, PGHOST: server.folder, PGUSER: "postgres" },
+      env: { PATH: `${folder}:/usr/bin:/bin`, PGHOST: server.directory, PGUSER: "postgres" },
     },
   );
   const sent = join(folder, "sent");

@@ -5,7 +5,7 @@ import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { encodeEvents } from "@receipts/formats/ledger/events.ts";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { installations, startServer } from "../../scripts/servers/postgres.ts";
+import { listInstallations, startServer } from "../../scripts/servers/postgres.ts";
 import type { Database } from "../store/database.ts";
 import { openPglite } from "../store/pglite.ts";
 import { openPostgres } from "../store/postgres.ts";
@@ -299,7 +299,7 @@ describe("the program as it is started", () => {
   });
 
   test("a ledger on a server", async () => {
-    const [installation] = await installations();
+    const [installation] = await listInstallations();
     if (installation === undefined) throw new Error("this machine has no PostgreSQL");
     const server = await startServer(installation);
     try {

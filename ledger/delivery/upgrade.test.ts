@@ -39,14 +39,14 @@ test("after pg_upgrade the relay goes on, although the cluster is another", asyn
   const next = await createCluster(installation);
   const { path: folder, spawnOptions: options } = createServerDirectory("evenly-upgrade-");
   const bin = dirname(installation.postgres);
-  const places = ["-b", bin, "-B", bin, "-d", join(old.folder, "data"), "-D", next.data];
+  const places = ["-b", bin, "-B", bin, "-d", join(old.directory, "data"), "-D", next.data];
   const upgraded = spawnSync(upgrade, [...places, "-U", "postgres", "-s", folder, "--no-sync"], {
     ...options,
     encoding: "utf8",
   });
   expect(upgraded.status, upgraded.stdout + upgraded.stderr).toBe(0);
   const young = await startServer(installation, { cluster: next });
-  for (const each of [old.folder, folder]) rmSync(each, { recursive: true, force: true });
+  for (const each of [old.directory, folder]) rmSync(each, { recursive: true, force: true });
   next.remove();
 
   expect(psql(young.url(), identifier).split("\n")[0]).not.toBe(was);

@@ -1,6 +1,6 @@
 import { afterAll, describe, expect, test } from "vitest";
 import { findPgbouncer, startPooler } from "../../scripts/servers/pgbouncer.ts";
-import { installations, startServer } from "../../scripts/servers/postgres.ts";
+import { listInstallations, startServer } from "../../scripts/servers/postgres.ts";
 import { disconnecting } from "../testing/fault.ts";
 import { ledgersOn } from "../testing/fresh-ledger.ts";
 import { wrongWithLedger } from "../testing/judge.ts";
@@ -13,7 +13,7 @@ import { retrying } from "./retry.ts";
 /** A ledger behind PgBouncer in transaction mode, with the settings that it has when none are given. */
 
 const program = findPgbouncer();
-const [installation] = await installations();
+const [installation] = await listInstallations();
 
 describe.skipIf(program === undefined || installation === undefined)(
   "behind PgBouncer",

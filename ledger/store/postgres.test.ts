@@ -1,6 +1,6 @@
 import pg from "pg";
 import { afterAll, expect, test } from "vitest";
-import { installations, startServer } from "../../scripts/servers/postgres.ts";
+import { listInstallations, startServer } from "../../scripts/servers/postgres.ts";
 import { verifyLedger } from "../audit/verify.ts";
 import { apply } from "../delivery/apply.ts";
 import { overtakingConformance } from "../delivery/overtaking.conformance.ts";
@@ -16,7 +16,7 @@ import { openPostgres } from "./postgres.ts";
 import { countOf, onlyRow } from "./row.ts";
 
 const servers = await Promise.all(
-  (await installations()).map(async (installation) => ({
+  (await listInstallations()).map(async (installation) => ({
     name: installation.name,
     server: await startServer(installation, { settings: { deadlock_timeout: "100ms" } }),
   })),

@@ -1,7 +1,7 @@
 import pg from "pg";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import type { Server } from "../../scripts/servers/postgres.ts";
-import { installations, startServer } from "../../scripts/servers/postgres.ts";
+import { listInstallations, startServer } from "../../scripts/servers/postgres.ts";
 import { weakGuards } from "../audit/verify-guards.ts";
 import { apply } from "../delivery/apply.ts";
 import { migrationSources } from "../migrations/sources.ts";
@@ -16,7 +16,7 @@ const told = story(expense({ event: id("e1"), expense: id("1"), minor: 900n }));
 const before0015 = migrationSources.filter(({ name }) => name < "0015");
 
 /** Ledgers whose owners are no superusers, on one server of each version that is here. */
-describe.for(await installations())("on $name", (installation) => {
+describe.for(await listInstallations())("on $name", (installation) => {
   let server: Server;
   beforeAll(async () => {
     server = await startServer(installation);

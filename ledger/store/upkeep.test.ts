@@ -75,7 +75,7 @@ test("logical replication copies a ledger and follows it, and the copy takes ove
   psql(server.url(), "create publication whole for all tables");
   // On one server the slot has to be there before whoever follows it.
   psql(server.url(), "select pg_create_logical_replication_slot('whole', 'pgoutput')");
-  const source = `host=${server.folder} dbname=postgres user=postgres`;
+  const source = `host=${server.directory} dbname=postgres user=postgres`;
   psql(
     url,
     `create subscription whole connection '${source}' publication whole with (create_slot = false)`,

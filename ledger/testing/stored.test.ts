@@ -6,7 +6,7 @@ import { join } from "node:path";
 import { brotliDecompressSync } from "node:zlib";
 import pg from "pg";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { installations, startServer } from "../../scripts/servers/postgres.ts";
+import { listInstallations, startServer } from "../../scripts/servers/postgres.ts";
 import { thisMachine } from "../commands/this-machine.ts";
 import { balances, deliver, open, orThrow, record, verify } from "../index.ts";
 import { evenlyWith } from "./evenly.ts";
@@ -18,7 +18,7 @@ import { evenlyWith } from "./evenly.ts";
 const stored = join(import.meta.dirname, "stored");
 const text = (name: string) => readFileSync(join(stored, `${name}.txt`), "utf8");
 
-const [installation] = await installations();
+const [installation] = await listInstallations();
 if (installation === undefined) throw new Error("this machine has no PostgreSQL");
 const server = await startServer(installation);
 const folder = mkdtempSync(join(tmpdir(), "evenly-stored-"));

@@ -1,6 +1,6 @@
 import path from "node:path";
 import type { NodeProgram, Provided } from "receipts/runs/starting/index.ts";
-import { installations } from "../servers/postgres.ts";
+import { listInstallations } from "../servers/postgres.ts";
 import { openRequirements } from "../servers/requirements.ts";
 import { bundles, isProgram, programReads } from "./bundle.ts";
 import { placeBundle } from "./kept-bundles.ts";
@@ -18,7 +18,7 @@ export const provided: Provided = {
     return new Map(await Promise.all(made));
   },
   requirements: () => ({
-    ...openRequirements(installations, { fromKept: true }),
+    ...openRequirements(listInstallations, { fromKept: true }),
     withoutBubblewrap,
   }),
 };

@@ -2,7 +2,7 @@ import { spawnSync } from "node:child_process";
 import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
 import type { Installation } from "@receipts/postgres/installations.ts";
-import { installations } from "./postgres.ts";
+import { listInstallations } from "./postgres.ts";
 
 /** What comes with a PostgreSQL of the system beside its server, and not with every other. */
 export type ClientPrograms = {
@@ -16,7 +16,7 @@ export type ClientPrograms = {
 
 /** Returns the first installation that can dump a database, if there is one. */
 export async function findClientPrograms(): Promise<ClientPrograms | undefined> {
-  const installation = (await installations()).find(({ postgres }) =>
+  const installation = (await listInstallations()).find(({ postgres }) =>
     ["pg_dump", "psql"].every((program) => existsSync(join(dirname(postgres), program))),
   );
   if (installation === undefined) return undefined;

@@ -35,7 +35,7 @@ export async function startPooler(
   writeFileSync(
     settings,
     `[databases]
-* = host=${server.folder}
+* = host=${server.directory}
 [pgbouncer]
 listen_addr =
 unix_socket_dir = ${folder}

@@ -12,7 +12,7 @@ import { keptCluster } from "./kept-cluster.ts";
 
 export type Server = {
   /** The directory of its socket. */
-  readonly folder: string;
+  readonly directory: string;
   /** Returns a connection URL. The default user is the superuser. */
   readonly url: (user?: string, database?: string) => string;
   /** Kills all its processes at once, as a power failure would. */
@@ -36,7 +36,7 @@ export type ServerOptions = {
 let cachedInstallations: readonly Installation[] = [];
 
 /** Lists every supported PostgreSQL on this machine, the preferred one first. */
-export async function installations(): Promise<readonly Installation[]> {
+export async function listInstallations(): Promise<readonly Installation[]> {
   if (cachedInstallations.length === 0) cachedInstallations = findInstallations();
   return cachedInstallations;
 }
@@ -60,7 +60,7 @@ export async function startServer(
   const allSettings = { timezone: "Asia/Tokyo", max_connections: "60", ...settings };
   let server = await launchServer(installation, directory, allSettings);
   return {
-    folder: directory.path,
+    directory: directory.path,
     url: (user = "postgres", database = "postgres") =>
       `postgresql://${user}@/${database}?host=${directory.path}`,
     kill: () => killWithChildren(server.child).then(() => server.stop("SIGKILL")),

@@ -12,7 +12,7 @@ import { type Installation, notFoundMessage } from "@receipts/postgres/installat
 import type { ServerDirectory } from "@receipts/postgres/temporary-server.ts";
 import { type Requirements, Unavailable } from "receipts/runs/requirements.ts";
 import { packageFiles } from "./npm-packages.ts";
-import { createCluster, installations, startServer } from "./postgres.ts";
+import { createCluster, listInstallations, startServer } from "./postgres.ts";
 
 type Options = {
   /** Whether the empty cluster is the one that a checkout keeps from run to run. */
@@ -23,7 +23,7 @@ type Options = {
 
 /** Opens requirements. Servers start from copies of one empty cluster, which is made when asked for. */
 export function openRequirements(
-  find: typeof installations = installations,
+  find: typeof listInstallations = listInstallations,
   {
     fromKept = false,
     modules = path.join(import.meta.dirname, "../../node_modules"),
@@ -55,7 +55,7 @@ export function openRequirements(
       try {
         packages = files.size > 0 ? writeTemporary(files) : undefined;
         return await work({
-          ...(server && { PGHOST: server.folder, PGUSER: "postgres", PGDATABASE: "postgres" }),
+          ...(server && { PGHOST: server.directory, PGUSER: "postgres", PGDATABASE: "postgres" }),
           ...(programs && { PATH: path.dirname(programs.initdb) }),
           ...(packages && { NODE_PATH: packages }),
         });

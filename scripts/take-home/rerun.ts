@@ -19,7 +19,7 @@ import {
 import type { Run } from "@receipts/formats/engine/manifest.ts";
 import { type Environment, Unavailable } from "receipts/runs/requirements.ts";
 import { withoutBubblewrap } from "../programs/trusted-runs.ts";
-import { installations } from "../servers/postgres.ts";
+import { listInstallations } from "../servers/postgres.ts";
 import { openRequirements } from "../servers/requirements.ts";
 import { digestOfFiles, type ProgramBuild } from "./program-build.ts";
 
@@ -50,7 +50,9 @@ async function rerun(): Promise<number> {
   const directory = path.join(scratch, run.directory);
   cpSync(path.join(home, "inputs"), scratch, { recursive: true });
   mkdirSync(directory, { recursive: true });
-  const requirements = openRequirements(installations, { modules: path.join(home, "packages") });
+  const requirements = openRequirements(listInstallations, {
+    modules: path.join(home, "packages"),
+  });
   try {
     const { status, stdout, stderr } = await requirements.provide(
       projectRequirements(run),

@@ -8,7 +8,7 @@ import { audit } from "receipts/audit/index.ts";
 import { auditEntry, receipts } from "receipts/command-line.ts";
 import type { Provided } from "receipts/runs/starting/index.ts";
 import { certificateCheck } from "../audit/certificates.ts";
-import { installations } from "../servers/postgres.ts";
+import { listInstallations } from "../servers/postgres.ts";
 import { openRequirements } from "../servers/requirements.ts";
 
 // The program of `archives/site-audit.tgz`: `receipts audit` with this site's programs and servers, without a
@@ -30,7 +30,7 @@ const provided: Provided = {
       }),
     );
   },
-  requirements: () => openRequirements(installations, { modules: path.join(home, "packages") }),
+  requirements: () => openRequirements(listInstallations, { modules: path.join(home, "packages") }),
 };
 
 const siteAudit = command({

@@ -252,7 +252,7 @@ const failures: readonly (readonly [problem: string, Case, message: string])[] =
   ["a view that transforms balances", { files: edited("balance -> balance)", "balance -> balance.mul(2))") }, "The view does not show the stored balance"],
   ["--state", { flags: { state: "batch.csv" } }, "leave out --state"],
   ["a database that is not a URL", { flags: { database: "password=secret" } }, "The database must be a URL such as"],
-  ["a server that is not running", { flags: { database: `postgres:///x?host=${server.folder}/none` } }, "The database cannot be used: connect ENOENT"],
+  ["a server that is not running", { flags: { database: `postgres:///x?host=${server.directory}/none` } }, "The database cannot be used: connect ENOENT"],
 ];
 
 test.for(failures)(

@@ -1,7 +1,7 @@
 import { runOverFiles } from "@receipts/command-line/run-over-files.ts";
 import pg from "pg";
 import { afterAll, onTestFinished } from "vitest";
-import { installations, startServer } from "../../scripts/servers/postgres.ts";
+import { listInstallations, startServer } from "../../scripts/servers/postgres.ts";
 import { yichusInShell } from "../shell-commands.ts";
 import { type AdmitterOptions, openAdmitter } from "./index.ts";
 
@@ -22,7 +22,7 @@ insert into accounts values ('ann', 200), ('bo', 60), ('cy', 40)`;
 
 /** Starts a server for a test file. Each call of `database` makes a schema and a role that owns it. */
 export async function testServer() {
-  const [installation] = await installations();
+  const [installation] = await listInstallations();
   if (installation === undefined) throw new Error("These tests need PostgreSQL.");
   const server = await startServer(installation, { settings: { deadlock_timeout: "50ms" } });
   const admin = new pg.Client(server.url());

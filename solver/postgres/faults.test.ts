@@ -44,7 +44,7 @@ async function faultyProxy(folder: string) {
   const cuts = { beforeWrite: 0, beforeCommit: 0, afterCommit: 0 };
   let batches = 0;
   const proxy = createServer((client) => {
-    const backend = connect(join(server.folder, ".s.PGSQL.5432"));
+    const backend = connect(join(server.directory, ".s.PGSQL.5432"));
     const cut = (): void => {
       client.destroy();
       backend.destroy();

@@ -24,10 +24,10 @@ function raceCase(name: string, options: Partial<FileOptions> = {}): Promise<Rac
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems));
   const source = { path: name, sha256: "0".repeat(64) };
   const defaults = { source, levels: ["read committed"], runsMax: 2000 } as const;
-  return raceFile(server.folder, parsed.file, { ...defaults, ...options });
+  return raceFile(server.directory, parsed.file, { ...defaults, ...options });
 }
 
-const race = (asked: RaceOfCalls) => raceCalls(server.folder, asked);
+const race = (asked: RaceOfCalls) => raceCalls(server.directory, asked);
 
 /** Returns `broken of all` for each pass, or why it is not decided. */
 const counts = ({ levels }: Race) =>
@@ -252,7 +252,7 @@ test("a violation is passed on once while a long race is still running", async (
   const early: Race[] = [];
   const onViolation = (found: Race) => void early.push(found);
   const asked = { ...tenStatements((read) => `${read + 1}`), runs: 22, onViolation };
-  await raceCalls(server.folder, asked);
+  await raceCalls(server.directory, asked);
   expect(early.map((found) => raceText(found, 100))).toEqual([
     expect.stringMatching(/BROKEN, not counted: still running.*The simplest interleaving/s),
   ]);
@@ -293,7 +293,7 @@ select n = 0 from seen;`);
   if (!parsed.ok) throw new Error("the race file is invalid");
   const source = { path: "begin", sha256: "0".repeat(64) };
   const options = { source, levels: ["read committed"], runsMax: 2000 } as const;
-  const found = await raceFile(server.folder, parsed.file, options);
+  const found = await raceFile(server.directory, parsed.file, options);
   expect(counts(found)).toEqual(["3 of 4"]);
   expect(found.levels[0]?.notes).toBeUndefined();
   expect(found.contents).toContainEqual([["1"]]);

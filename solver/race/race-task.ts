@@ -18,7 +18,7 @@ import { raceFile } from "./race-transactions.ts";
 import { differencesFrom } from "./report/compare.ts";
 import { raceText } from "./report/text.ts";
 import { hasErrors, passes } from "./result/errors.ts";
-import { mayStart, useServer } from "./server/use-server.ts";
+import { canSpawn, useServer } from "./server/use-server.ts";
 
 export type Level = RaceLevel["level"];
 
@@ -62,7 +62,7 @@ export async function raceTask(
     const earlier =
       options.expect === undefined ? undefined : readEarlierRace(options.expect, world);
     if ("settings" in input && !isSandboxed()) {
-      if (!mayStart())
+      if (!canSpawn())
         throw new RaceProblem("This process is not allowed to start an application.");
       if (!skipsSandbox(options, world)) return await rerunInSandbox(input.directory);
     }

@@ -24,12 +24,12 @@ const all = ["read committed", "repeatable read", "serializable"] as const;
 function race(
   text: string,
   options: Partial<Pick<FileOptions, "levels" | "isEach" | "runsMax">> = {},
-  { folder }: Pick<Server, "folder"> = server,
+  { directory }: Pick<Server, "directory"> = server,
 ): Promise<Race> {
   const parsed = parseRaceFile(text);
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems));
   const source = { path: "race.sql", sha256: "0".repeat(64) };
-  return raceFile(folder, parsed.file, { source, levels: all, runsMax: 2000, ...options });
+  return raceFile(directory, parsed.file, { source, levels: all, runsMax: 2000, ...options });
 }
 
 const raced = new Map<string, Promise<Race>>();

@@ -20,7 +20,11 @@ function race({ setup, ana, ben = ana, rule }: File): Promise<Race> {
   const parsed = parseRaceFile(text);
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.problems));
   const source = { path: "race.sql", sha256: "0".repeat(64) };
-  return raceFile(server.folder, parsed.file, { source, levels: ["read committed"], runsMax: 200 });
+  return raceFile(server.directory, parsed.file, {
+    source,
+    levels: ["read committed"],
+    runsMax: 200,
+  });
 }
 
 const textOf = async (file: File) => raceText(await race(file), 110);

@@ -23,7 +23,7 @@ export async function cutConnection(installation: Installation): Promise<Stage> 
   let random: RandomBits | undefined;
   let struck = 0;
   const line = createServer((client) => {
-    const upstream = connect(join(server.folder, SOCKET));
+    const upstream = connect(join(server.directory, SOCKET));
     const cut = () => {
       client.destroy();
       upstream.destroy();

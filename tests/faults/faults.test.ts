@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
-import { installations } from "../../scripts/servers/postgres.ts";
+import { listInstallations } from "../../scripts/servers/postgres.ts";
 import type { FaultName } from "./all.ts";
 import { runFault } from "./run.ts";
 import { NotHere } from "./stage.ts";
 
-const [installation] = await installations();
+const [installation] = await listInstallations();
 
 /** The same with more groups: `npm run simulate -- --faults all --seeds 100`. */
 test.for<[FaultName, number]>([

@@ -1,7 +1,7 @@
 import { writeWhole } from "@receipts/disk/write.ts";
 import { encodeFaults } from "@receipts/formats/site/hard-use.ts";
 import { readArguments } from "../../scripts/arguments.ts";
-import { installations } from "../../scripts/servers/postgres.ts";
+import { listInstallations } from "../../scripts/servers/postgres.ts";
 import { FAULTS } from "./all.ts";
 import { type Outcome, runFault } from "./run.ts";
 import { NotHere } from "./stage.ts";
@@ -33,7 +33,7 @@ const { values } = readArguments("simulate", {
 process.exitCode = values.help ? say(usage, 0) : await simulateAll();
 
 async function simulateAll(): Promise<number> {
-  const [installation] = await installations();
+  const [installation] = await listInstallations();
   if (installation === undefined)
     return complain("PostgreSQL was not found. Install it and try again.");
   const asked = values.faults === "all" ? Object.keys(FAULTS) : values.faults.split(",");

@@ -38,6 +38,15 @@ host all app 127.0.0.1/32 scram-sha-256
 `,
   0o644,
 );
+writeFile(
+  "ca.conf",
+  "[ca]\ndefault_ca=own\n[own]\ndatabase=index\ndefault_md=sha256\ndefault_crl_days=2\n",
+  0o644,
+);
+const authority = "openssl ca -config ca.conf -cert localhost.crt -keyfile localhost.key";
+const revoke = `touch index && ${authority} -gencrl -out empty.crl && ${authority} -revoke localhost.crt &&
+  ${authority} -gencrl -out revoked.crl`;
+expect(spawnSync("sh", ["-c", revoke], files.spawnOptions).status).toBe(0);
 writeFile("services", "[staging]\ndbname=staging\n");
 writeFile("pg_service.conf", "[system]\ndbname=staging\nuser=plain\n");
 writeFile("passwords", `# comment\nother:*:*:*:wrong\r\nlocalhost:${port}:*:app:${password}\r\n`);
@@ -70,7 +79,7 @@ for (const server of [primary, standby]) {
   programs.psql(`${server.url()}&port=${port}`, createDatabases + createRoles.join(""));
 }
 await standby.halt();
-writeFileSync(join(standby.folder, "data", "standby.signal"), "", { mode: 0o644 });
+writeFileSync(join(standby.directory, "data", "standby.signal"), "", { mode: 0o644 });
 await standby.restart();
 
 afterEach(() => void vi.unstubAllEnvs());
@@ -169,6 +178,11 @@ const cases: readonly Case[] = [
     `${tcp}?sslmode=verify-ca&sslrootcert=FILES/localhost.crt&host=127.0.0.1`,
     "primary app app tls",
   ],
+  [
+    `${tcp}?sslmode=verify-ca&sslrootcert=FILES/localhost.crt&sslcrl=FILES/empty.crl`,
+    "primary app app tls",
+  ],
+  [`${tcp}?sslmode=verify-ca&sslrootcert=FILES/localhost.crt&sslcrl=FILES/revoked.crl`, /revoked/],
   [`${tcp}?sslmode=require&ssl_min_protocol_version=TLSv1.3`, /protocol version/],
   [
     "certified@localhost/app",
@@ -189,8 +203,8 @@ const cases: readonly Case[] = [
 
 const placeholders: Readonly<Record<string, string>> = {
   FILES: files.path,
-  PRIMARY: primary.folder,
-  STANDBY: standby.folder,
+  PRIMARY: primary.directory,
+  STANDBY: standby.directory,
   PASSWORD: password,
   PORT: String(port),
 };

@@ -54,7 +54,11 @@ async function repeat(wanted: readonly string[], runs: number, isAll: boolean): 
       for (let run = 0; run < runs; run += 1) {
         const source = { path: name, sha256: "0".repeat(64) };
         const levels = ["read committed", ...others] as const;
-        const race = await raceFile(server.folder, parsed.file, { source, levels, runsMax: 2000 });
+        const race = await raceFile(server.directory, parsed.file, {
+          source,
+          levels,
+          runsMax: 2000,
+        });
         results.add(encodeRace(race));
       }
       const told = `${name}: ${runs} runs, distinct results: ${results.size}`;

@@ -17,7 +17,7 @@ import {
 import { openOneConnection } from "../../ledger/schedules/one-connection.ts";
 import { migrate } from "../../ledger/store/migrate.ts";
 import { openPostgres } from "../../ledger/store/postgres.ts";
-import { installations, startServer } from "../../scripts/servers/postgres.ts";
+import { listInstallations, startServer } from "../../scripts/servers/postgres.ts";
 import { compile } from "../../solver/bosatsu/compile.ts";
 import { modelOf } from "../../solver/interleaving/check.ts";
 import type { Model } from "../../solver/interleaving/program/model.ts";
@@ -29,7 +29,7 @@ import { simulate } from "../../solver/interleaving/simulate.ts";
  * model's cells are after each of them.
  */
 
-const [installation] = await installations();
+const [installation] = await listInstallations();
 if (installation === undefined) throw new Error("this machine has no PostgreSQL");
 const server = await startServer(installation);
 const database = await openPostgres(server.url());

@@ -24,7 +24,7 @@ function race(route: string, { restart = false, ...given }: Given = {}): Promise
   const call = ["ana", "ben"].map((name) => `${name}: POST /${route}`);
   const flags = { serve: `exec ${node} shop.mjs`, call, header: [], rule: [], ...given };
   return raceApplication(
-    server.folder,
+    server.directory,
     { ...settingsFromFlags(flags), restart },
     {
       source: { path: "shop", sha256: "0".repeat(64) },

@@ -85,7 +85,7 @@ function raceBothWays({
   sides,
   schema = programSchema,
 }: Program): Promise<readonly [Race, Race]> {
-  return inDatabase(server.folder, async (place) => {
+  return inDatabase(server.directory, async (place) => {
     const client = await connect(place);
     await client.query(schema);
     await client.end();

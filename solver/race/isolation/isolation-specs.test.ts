@@ -31,7 +31,7 @@ permutation "up1" "up2" "end1"
 `;
 
 test("a spec is read and run: who waits, who goes on, and what is refused", async () => {
-  const told = await runSpec(server.folder, readSpec(own));
+  const told = await runSpec(server.directory, readSpec(own));
   const refused = "could not serialize access due to concurrent update";
   expect(told).toEqual([
     [refused, "end1", "up1", "up2"],
@@ -77,7 +77,7 @@ test.for(names)(
     const expected = readExpected(readFileSync(output, "utf8")).map((events) =>
       events.filter((event) => !begins.has(event)),
     );
-    const told = await runSpec(server.folder, spec);
+    const told = await runSpec(server.directory, spec);
     expect(told).toEqual(expected);
   },
 );

@@ -22,7 +22,7 @@ let server: Promise<Server> | undefined;
  */
 export async function expectNoRace(asked: RaceOfCalls): Promise<NoRace> {
   server ??= startServer();
-  const { folder } = await server;
+  const { directory: folder } = await server;
   const { runs, race, notes, unexplored, silence, failure } = await raceCalls(folder, {
     ...asked,
     onViolation,
@@ -47,7 +47,7 @@ export async function expectNoRace(asked: RaceOfCalls): Promise<NoRace> {
  */
 export async function raceDatabase(): Promise<RaceDatabase> {
   server ??= startServer();
-  return openRaceDatabase((await server).folder);
+  return openRaceDatabase((await server).directory);
 }
 
 /** Prints what qualifies a pass, if anything does, and returns it. */

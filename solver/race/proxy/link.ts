@@ -1,6 +1,6 @@
 import type { Socket } from "node:net";
 import { serialize } from "pg-protocol";
-import { awaitedLock, onLogged } from "../server/server-log.ts";
+import { addLogListener, parseAwaitedLock } from "../server/server-log.ts";
 import { type Channel, channelOf, type Router } from "./channel.ts";
 import type { Guest } from "./listen.ts";
 import { bodyOf, errorFieldsOf, isError, makeSplitter, readyForQuery, typeOf } from "./messages.ts";
@@ -86,7 +86,7 @@ export function openLink(
     const key = greeting.find((message) => typeOf(message) === "K");
     const process = key === undefined ? 0 : bodyOf(key).int32();
     Object.assign(channel.session, { process });
-    stopReading = onLogged(process, (message) => reportWait(channel, message));
+    stopReading = addLogListener(process, (message) => reportWait(channel, message));
     noteSettings(channel, [...parameters].flat().join(" "));
     socket.write(Buffer.concat(key === undefined ? greeting : [...greeting, readyForQuery("I")]));
     await pump();
@@ -132,7 +132,7 @@ function serverOf(channel: Channel, socket: Socket): (unit: Unit) => Promise<voi
 
 function reportWait(channel: Channel, message: string): void {
   const { session, passing, isAside, router } = channel;
-  const lock = awaitedLock(message);
+  const lock = parseAwaitedLock(message);
   if (lock === undefined) return;
   if (passing === undefined) session.onWait(lock);
   else if (!isAside) {

@@ -15,7 +15,7 @@ let server: Server;
 let database: RaceDatabase;
 beforeAll(async () => {
   server = await startServer();
-  database = await openRaceDatabase(server.folder);
+  database = await openRaceDatabase(server.directory);
 });
 afterAll(() => server.stop());
 
@@ -43,7 +43,7 @@ const both = (work: Work) => ({
 const soldOnce = async (db: pg.Pool) => ((await db.query("table orders")).rowCount ?? 0) <= 1;
 
 const race = (asked: Partial<RaceOfCalls>) =>
-  raceCalls(server.folder, { database, schema, calls: {}, rule: soldOnce, ...asked });
+  raceCalls(server.directory, { database, schema, calls: {}, rule: soldOnce, ...asked });
 
 /** Returns `broken of all` for each pass, or why it is not decided. */
 const counts = ({ race: { levels } }: { race: Race }) =>
@@ -113,7 +113,7 @@ test.for([
 ] as const)(
   "%s gives the same result through the proxy as through the race's own pool",
   async ([, calls, isolation]) => {
-    const direct = await raceCalls(server.folder, { schema, calls, rule: soldOnce, isolation });
+    const direct = await raceCalls(server.directory, { schema, calls, rule: soldOnce, isolation });
     expect((await race({ calls, isolation })).race).toEqual(direct.race);
   },
 );

@@ -95,7 +95,7 @@ async function play(client: WireClient, script: readonly Exchange[]): Promise<re
 }
 
 test("a client whose statements are scheduled receives the same replies as from the server itself", async () => {
-  const place = await createKeptDatabase(server.folder);
+  const place = await createKeptDatabase(server.directory);
   const admin = await connect(place);
   await admin.query(schema);
   await admin.end();
@@ -136,7 +136,7 @@ test("a client whose statements are scheduled receives the same replies as from 
         await before();
         await world.reset(level);
         const direct = await connectWire({
-          path: socketPath(server.folder),
+          path: socketPath(server.directory),
           database: place.database,
         });
         const expected = await play({ ...direct, close: () => undefined }, script);

@@ -30,7 +30,7 @@ test.for([
   ["timestamp", ["1969-07-20 20:17:40.5", "2024-01-01 00:00:00", "2024-01-01 00:00:10.000001"]],
   ["timestamptz", ["2024-01-01 12:00:00.25+00"]],
 ] as const)("a binary %s reads as the server prints it", async ([type, values]) => {
-  const client = await connect({ host: server.folder, database: "postgres" });
+  const client = await connect({ host: server.directory, database: "postgres" });
   const {
     rows: [known],
   } = await client.query("select oid, typsend::text from pg_type where oid = $1::regtype", [type]);

@@ -1,7 +1,7 @@
 import type { EventEmitter } from "node:events";
 import pg from "pg";
 import { Undecided } from "../problem.ts";
-import { awaitedLock, isLogged, onLogged } from "../server/server-log.ts";
+import { addLogListener, isLogAvailable, parseAwaitedLock } from "../server/server-log.ts";
 import type { Hazards } from "./hazards.ts";
 
 /** A column of an answer, with its source table and column number, or 0 if it has none. */
@@ -177,12 +177,12 @@ export async function openSession(place: DatabaseAddress): Promise<OwnSession> {
   // A wait is reported twice: as a notice, unless client_min_messages hides it, and in the server's log.
   const reportedOnce = new Set<string>();
   const report = (message: string) => {
-    const lock = awaitedLock(message);
+    const lock = parseAwaitedLock(message);
     if (lock === undefined || reportedOnce.delete(message)) return;
-    if (isLogged(place.host)) reportedOnce.add(message);
+    if (isLogAvailable(place.host)) reportedOnce.add(message);
     session.onWait(lock);
   };
-  const stopReading = onLogged(session.process, report);
+  const stopReading = addLogListener(session.process, report);
   client.on("notice", ({ routine, message = "" }) => {
     if (routine === "ProcSleep") report(message);
   });

@@ -8,17 +8,17 @@ import { startServer } from "./start-server.ts";
 
 test("a connection that is refused during start-up does not stop the server", async () => {
   const installation = findInstallation() ?? expect.fail("PostgreSQL was not found");
-  const folder = mkdtempSync(join(tmpdir(), "race-start-"));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
-  chmodSync(folder, 0o755);
+  const directory = mkdtempSync(join(tmpdir(), "race-start-"));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  chmodSync(directory, 0o755);
   // The server logs this line for a client that connects too early.
   const refusal = "echo 'FATAL:  the database system is starting up' >&2";
-  const postgres = join(folder, "postgres");
+  const postgres = join(directory, "postgres");
   const script = `#!/bin/sh\n${refusal}\nexec '${installation.postgres}' "$@"\n`;
   writeFileSync(postgres, script, { mode: 0o755 });
   const server = await startServer({ ...installation, postgres });
   onTestFinished(server.stop);
-  const client = await connect({ host: server.folder, database: "postgres" });
+  const client = await connect({ host: server.directory, database: "postgres" });
   const { rowCount } = await client.query("select 1");
   await client.end();
   expect(rowCount).toBe(1);

@@ -9,36 +9,36 @@ export const logSettings = {
   log_checkpoints: "off",
 };
 
-/** The socket folders of the servers whose logs are read. */
-const folders = new Set<string>();
+/** The socket directories of the servers whose logs are read. */
+const directories = new Set<string>();
 
 /** By the id of a server process. */
 const listeners = new Map<number, (message: string) => void>();
 
 /** Passes the LOG entries of a server to the listeners of their processes. */
-export function readLog(folder: string, log: Readable): void {
-  folders.add(folder);
+export function readLog(directory: string, log: Readable): void {
+  directories.add(directory);
   createInterface({ input: log })
     .on("line", (line) => {
       const [, process, message = ""] =
         /^\[(\d+)\] LOG: +(.*?)(?: at character \d+)?$/.exec(line) ?? [];
       listeners.get(Number(process))?.(message);
     })
-    .on("close", () => folders.delete(folder));
+    .on("close", () => directories.delete(directory));
 }
 
 /** Returns whether this process reads a server's log. It does not if another process started the server. */
-export function isLogged(folder: string): boolean {
-  return folders.has(folder);
+export function isLogAvailable(directory: string): boolean {
+  return directories.has(directory);
 }
 
 /** Calls `listener` with each LOG entry of a server process. Returns a function that stops this. */
-export function onLogged(process: number, listener: (message: string) => void): () => void {
+export function addLogListener(process: number, listener: (message: string) => void): () => void {
   listeners.set(process, listener);
   return () => void listeners.delete(process);
 }
 
 /** Returns the name of the lock in a message about a lock wait. */
-export function awaitedLock(message: string): string | undefined {
+export function parseAwaitedLock(message: string): string | undefined {
   return /^process \d+ still waiting for (.*) after /.exec(message)?.[1];
 }

@@ -14,7 +14,7 @@ import { logSettings, readLog } from "./server-log.ts";
 /** A private, temporary PostgreSQL. */
 export type Server = {
   /** The directory of its socket. It listens on no port. */
-  readonly folder: string;
+  readonly directory: string;
   readonly stop: () => Promise<void>;
 };
 
@@ -48,7 +48,7 @@ export async function startServer(
     await initializeCluster(installation, directory);
     const server = await launchServer(installation, directory, settings);
     readLog(directory.path, server.log);
-    return { folder: directory.path, stop: () => server.stop("SIGQUIT").then(directory.remove) };
+    return { directory: directory.path, stop: () => server.stop("SIGQUIT").then(directory.remove) };
   } catch (error) {
     directory.remove();
     const output = error instanceof Error ? error.message : String(error);

@@ -3,43 +3,44 @@ import { RaceProblem } from "../problem.ts";
 import { resumeAll } from "../run/holding.ts";
 import { type Server, startServer } from "./start-server.ts";
 
-/** The exit status that a shell expects after each signal. */
+/** The exit code that a shell expects after each signal. */
 const signals = { SIGHUP: 129, SIGINT: 130, SIGTERM: 143 } as const;
 
 /**
- * Runs `work` with a private server, and stops the server. A process that may not spawn, such as a row of the
+ * Runs `work` with a private server, and stops the server. A process that may not spawn, such as a run of the
  * manifest, uses the server that its parent provides.
  */
 export async function useServer<Result>(
-  work: (folder: string) => Promise<Result>,
+  work: (directory: string) => Promise<Result>,
   parent?: string,
 ): Promise<Result> {
-  const server = mayStart() ? await startServer(undefined, parent) : givenServer();
-  const leave = (signal: keyof typeof signals) => {
+  const server = canSpawn() ? await startServer(undefined, parent) : getProvidedServer();
+  const exitOnSignal = (signal: keyof typeof signals) => {
     resumeAll();
     process.exit(signals[signal]);
   };
-  for (const signal of ["SIGHUP", "SIGINT", "SIGTERM"] as const) process.once(signal, leave);
+  for (const signal of ["SIGHUP", "SIGINT", "SIGTERM"] as const) process.once(signal, exitOnSignal);
   try {
-    return await work(server.folder);
+    return await work(server.directory);
   } finally {
-    for (const signal of ["SIGHUP", "SIGINT", "SIGTERM"] as const) process.off(signal, leave);
+    for (const signal of ["SIGHUP", "SIGINT", "SIGTERM"] as const)
+      process.off(signal, exitOnSignal);
     await server.stop();
   }
 }
 
 /** Returns whether Node's permission model lets this process start others. */
-export function mayStart(): boolean {
+export function canSpawn(): boolean {
   return process.permission === undefined || process.permission.has("child");
 }
 
-/** Returns the server of PGHOST. Accepts only a socket folder, so that the server is local. */
-function givenServer(): Server {
-  const folder = process.env["PGHOST"] ?? "";
-  if (!isAbsolute(folder)) {
+/** Returns the server of PGHOST. Accepts only a socket directory, so that the server is local. */
+function getProvidedServer(): Server {
+  const directory = process.env["PGHOST"] ?? "";
+  if (!isAbsolute(directory)) {
     throw new RaceProblem(
       "This process is not allowed to start a server, and PGHOST is not a directory with a server socket.",
     );
   }
-  return { folder, stop: async () => undefined };
+  return { directory, stop: async () => undefined };
 }
