@@ -37,6 +37,9 @@ export async function readWithAxe(page: Page, options: AxeOptions = {}): Promise
     // Laying the page out asks for its fonts.
     document.body.getBoundingClientRect();
     await document.fonts.ready;
+    // ICU loads its Japanese dictionary on first use, and until then splits text that starts with "ー" differently.
+    // axe would then find other words in a label than in its accessible name.
+    Array.from(new Intl.Segmenter("ja", { granularity: "word" }).segment("日本語"));
     const found = await window.axe?.run(within === undefined ? document : [...within], {
       resultTypes: ["violations"],
       ...(rules === undefined ? {} : { runOnly: { type: "rule", values: [...rules] } }),

@@ -32,7 +32,7 @@ test("a Chromium that is started through a symbolic link receives clicks", async
   expect(await page.isChecked("input")).toBe(true);
 });
 
-// Of axe's rules, this one depends on the fonts: it draws a label to find out whether it is an icon.
+// This rule splits text into words. Without a Japanese font, axe is the first to use the browser's dictionary.
 test("without a Japanese font, each accessible name on a Japanese page contains its label", async () => {
   const config = path.join(scratch, "fonts.conf");
   const japanese = '<pattern><patelt name="lang"><string>ja</string></patelt></pattern>';
