@@ -6,6 +6,7 @@ import { inRoot } from "./paths.ts";
 const siteTests = [
   "tests/site/",
   "tests/deploy/author.test.ts",
+  "tests/deploy/not-run.test.ts",
   "tests/release/addresses.test.ts",
   "tests/release/share-links.test.ts",
   "tests/release/take-home.test.ts",

@@ -27,9 +27,13 @@ test.each([
   expect(runUnitTests(["lib/disk", given], directory)).toMatchObject(refusal);
 });
 
-test("every test that imports a reader of the built site is listed as needing it", () => {
+test("every test that reads the built site or its artifacts is listed as needing it", () => {
   const reader = /^import \{[^}]*\b(?:built(?:Bytes|Files|Pages)|lastingPages|openedSite|dist)\b/m;
-  const readers = listTestFiles().filter((file) => reader.test(readFileSync(inRoot(file), "utf8")));
+  const artifacts = /\bcpSync\((?:path\.join\(root, |inRoot\()"artifacts"/;
+  const readers = listTestFiles().filter((file) => {
+    const text = readFileSync(inRoot(file), "utf8");
+    return reader.test(text) || artifacts.test(text);
+  });
   expect(readers).not.toEqual([]);
   expect(readers.filter((file) => !needsBuiltSite(file))).toEqual([]);
 });
