@@ -106,6 +106,7 @@ test.each([
   ["[ab]\ndbname=x\n[a]\n# note\n\ndbname=staging\ndbname=y\n[a]\ndbname=z", "staging"],
   ["[a]\ndbname = staging", /services:2: expected NAME=VALUE/],
   ["[a]\nldap://directory/dc=x", /services:2: .*LDAP/],
+  ['[a]\ndbname="staging"', /services:2: remove the quotes/],
   ["[a]\nservice=b", /nested services/],
   ["[a]\n\ndatabase=staging", /database at .*services:3 is not a known/],
 ])("the service file %j gives %s", (text, expected) => {

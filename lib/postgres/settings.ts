@@ -104,14 +104,22 @@ function parseServiceFile(text: string, service: string, file: string): Settings
     if (index <= start || line === "" || line.startsWith("#")) continue;
     if (line.startsWith("[")) break;
     const location = `${file}:${index + 1}`;
-    const [, name, value] = /^(\w+)=(.*)$/s.exec(line) ?? [];
-    if (name === undefined || value === undefined || name === "service") {
-      throw new ConnectionSettingsError(
-        `${location}: expected NAME=VALUE, without spaces around =. LDAP lookups and nested services are not supported`,
-      );
-    }
+    const [name, value] = parseServiceLine(line, location);
     const setting = { value, label: `${name} at ${location}` };
     if (!settings.has(name)) settings.set(name, setting);
   }
   return settings;
+}
+
+function parseServiceLine(line: string, location: string): readonly [name: string, value: string] {
+  const [, name, value] = /^(\w+)=(.*)$/s.exec(line) ?? [];
+  if (name === undefined || value === undefined || name === "service") {
+    throw new ConnectionSettingsError(
+      `${location}: expected NAME=VALUE, without spaces around =. LDAP lookups and nested services are not supported`,
+    );
+  }
+  if (!name.endsWith("password") && /^(["']).*\1$/.test(value)) {
+    throw new ConnectionSettingsError(`${location}: remove the quotes around the value`);
+  }
+  return [name, value];
 }
